@@ -26,13 +26,23 @@ public class ChoosingPacks {
     private final EnabledPacks packs;
     private final InstalledPacks installed;
     private final SecurityLog log;
+    private final PackChoiceRepository packChoiceRepository;
+    private final PackCursorRepository packCursorRepository;
 
     @Inject
-    ChoosingPacks(UnitOfWork unitOfWork, EnabledPacks packs, InstalledPacks installed, SecurityLog log) {
+    ChoosingPacks(
+            UnitOfWork unitOfWork,
+            EnabledPacks packs,
+            InstalledPacks installed,
+            SecurityLog log,
+            PackChoiceRepository packChoiceRepository,
+            PackCursorRepository packCursorRepository) {
         this.unitOfWork = unitOfWork;
         this.packs = packs;
         this.installed = installed;
         this.log = log;
+        this.packChoiceRepository = packChoiceRepository;
+        this.packCursorRepository = packCursorRepository;
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -68,14 +78,13 @@ public class ChoosingPacks {
     }
 
     private ListOutcome store(PackChoice choice) {
-        return unitOfWork.inOwnDatabase(session -> {
-            log.record(
-                    session,
+        return unitOfWork.inTransaction(() -> {
+            log.recordInTransaction(
                     unitOfWork.user(),
                     choice.enabled() ? SecurityEvent.Kind.PACK_ON : SecurityEvent.Kind.PACK_OFF,
                     choice.pack());
-            choice.store(session);
-            new PackCursorRepository(session).followChoices(packs.of(session).own().file());
+            packChoiceRepository.store(choice);
+            packCursorRepository.followChoices(packs.of().own().file());
             return new ListOutcome.Stored(List.of(choice.pack()), 0, 1, List.of());
         });
     }

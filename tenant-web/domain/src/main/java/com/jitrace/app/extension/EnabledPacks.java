@@ -7,7 +7,6 @@ import com.jitrace.app.organisation.tenancy.QueryCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import org.hibernate.Session;
 
 /** Finds and caches what each brand has switched on. */
 @ApplicationScoped
@@ -26,35 +25,41 @@ public class EnabledPacks {
     private final Databases databases;
     private final QueryCache cache;
     private final RuleSetRepository ruleSets;
+    private final PackChoiceRepository packChoiceRepository;
 
     @Inject
-    EnabledPacks(InstalledPacks installed, Databases databases, QueryCache cache, RuleSetRepository ruleSets) {
+    EnabledPacks(
+            InstalledPacks installed,
+            Databases databases,
+            QueryCache cache,
+            RuleSetRepository ruleSets,
+            PackChoiceRepository packChoiceRepository) {
         this.ruleSets = ruleSets;
         this.installed = installed;
         this.databases = databases;
         this.cache = cache;
+        this.packChoiceRepository = packChoiceRepository;
     }
 
     /** Call it outside a transaction. */
     public BrandPacks of(OrganisationId brand) {
-        return databases.read(brand, this::of);
+        return databases.readOnly(brand, this::of);
     }
 
     /** @param session of the brand's database */
-    public BrandPacks of(Session session) {
+    public BrandPacks of() {
         return cache.get(
-                session,
                 CHOSEN,
                 List.of(),
                 () -> new BrandPacks(
                         installed.all(),
-                        PackChoice.all(session),
+                        packChoiceRepository.all(),
                         ruleSets.inForce().map(OwnRules::of).orElse(OwnRules.NONE)));
     }
 
     /** The own rules that judge the entry at this place in the log. */
-    public OwnRules ownAt(Session session, long leafIndex) {
-        OwnRules present = of(session).own();
+    public OwnRules ownAt(long leafIndex) {
+        OwnRules present = of().own();
         return present.leafIndex() < leafIndex
                 ? present
                 : ruleSets.inForceAt(leafIndex).map(OwnRules::of).orElse(OwnRules.NONE);

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.text.Language;
@@ -47,6 +47,7 @@ public class OfferingSteps {
     private final EnabledPacks packs;
     private final PackLabels labels;
     private final Organisations organisations;
+    private final OpeningRepository openingRepository;
 
     @Inject
     OfferingSteps(
@@ -54,12 +55,14 @@ public class OfferingSteps {
             Partnerships partnerships,
             EnabledPacks packs,
             PackLabels labels,
-            Organisations organisations) {
+            Organisations organisations,
+            OpeningRepository openingRepository) {
         this.organisations = organisations;
         this.unitOfWork = unitOfWork;
         this.partnerships = partnerships;
         this.packs = packs;
         this.labels = labels;
+        this.openingRepository = openingRepository;
     }
 
     public List<OfferedStep> all() {
@@ -134,7 +137,7 @@ public class OfferingSteps {
         OrganisationId self = unitOfWork.user().organisation();
         return event.doc().isEmpty()
                 ? Optional.empty()
-                : unitOfWork.readDatabaseOf(self, session -> Opening.read(session, List.of(event.doc()))).stream()
+                : unitOfWork.readDatabaseOf(self, () -> openingRepository.findAll(List.of(event.doc()))).stream()
                         .findFirst()
                         .flatMap(StepDocument::of)
                         .map(document -> {

@@ -1,15 +1,31 @@
 package com.jitrace.app.extension;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.spi.packfile.StepDefinition;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.Optional;
 import org.hibernate.Session;
 
 /** The last of a brand's final steps that its packs have seen. */
-public record PackCursorRepository(Session session) {
+@Dependent
+public class PackCursorRepository {
+
+    private final Session session;
+    private final PackChoiceRepository packChoiceRepository;
+    private final ItemEventRepository itemEventRepository;
+
+    @Inject
+    PackCursorRepository(
+            Session session, PackChoiceRepository packChoiceRepository, ItemEventRepository itemEventRepository) {
+        this.session = session;
+        this.packChoiceRepository = packChoiceRepository;
+        this.itemEventRepository = itemEventRepository;
+    }
+
     /** Empty while no pack is on and the brand has no rules or limits. */
     public Optional<ItemEvent.Id> position() {
         return read("");
@@ -34,14 +50,14 @@ public record PackCursorRepository(Session session) {
 
     /** The first pack begins with the next step: it has nothing to say about those from before its time. */
     void followChoices(PackFile own) {
-        follow(own, new ItemEventRepository(session).lastLeaf());
+        follow(own, itemEventRepository.lastLeaf());
     }
 
     /** The same for a new version of the own rules, which begins after its note. */
     public void follow(PackFile own, long leafIndex) {
         if (!own.rules().isEmpty()
                 || own.steps().stream().anyMatch(StepDefinition::hasLimits)
-                || PackChoice.all(session).stream().anyMatch(PackChoice::enabled)) {
+                || packChoiceRepository.all().stream().anyMatch(PackChoice::enabled)) {
             Sql.of(
                             "INSERT INTO pack_cursor (id, leaf_index, part) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE id = id",
                             leafIndex,

@@ -2,7 +2,6 @@ package com.jitrace.app.extension;
 
 import com.jitrace.app.organisation.background.BackgroundWorker;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.document.StoredValues;
 import com.jitrace.app.text.Language;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
 /** Words stored values. The labels of each pack are stored at each start, so that its values stay readable when it is gone. Call it outside transactions. */
@@ -24,12 +22,14 @@ import org.jspecify.annotations.Nullable;
 public class PackLabels implements BackgroundWorker {
     private final InstalledPacks installed;
     private final Databases databases;
+    private final PackLabelRepository packLabelRepository;
     private @Nullable Map<String, String> labels;
 
     @Inject
-    PackLabels(InstalledPacks installed, Databases databases) {
+    PackLabels(InstalledPacks installed, Databases databases, PackLabelRepository packLabelRepository) {
         this.installed = installed;
         this.databases = databases;
+        this.packLabelRepository = packLabelRepository;
     }
 
     @Override
@@ -105,20 +105,14 @@ public class PackLabels implements BackgroundWorker {
     }
 
     /** Returns the labels of all packs. Those of fields that a new version has dropped stay. */
-    private Map<String, String> store(Session session) {
+    private Map<String, String> store() {
         Map<String, Map<String, String>> byPack = new HashMap<>();
-        Sql.of("SELECT pack, labels FROM pack_label")
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
-                .forEach(row -> byPack.put(row.getKey(), StoredValues.read(row.getValue())));
+        packLabelRepository.all().forEach(row -> byPack.put(row.getKey(), StoredValues.read(row.getValue())));
         for (PackDescription pack : installed.all()) {
             Map<String, String> merged = new HashMap<>(byPack.getOrDefault(pack.id(), Map.of()));
             Language.CONSOLE.stream().forEach(language -> add(merged, pack, language));
             if (!merged.equals(byPack.put(pack.id(), merged))) {
-                Sql.of(
-                                "REPLACE INTO pack_label (pack, labels) VALUES (?, ?)",
-                                pack.id(),
-                                StoredValues.json(merged).toString())
-                        .execute(session);
+                packLabelRepository.store(pack.id(), merged);
             }
         }
         Map<String, String> all = new HashMap<>();

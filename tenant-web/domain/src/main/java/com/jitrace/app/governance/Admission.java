@@ -51,6 +51,7 @@ public class Admission {
     private final Keyring keyring;
     private final Proposals proposals;
     private final Commitments commitments;
+    private final PartnerRequestRepository partnerRequestRepository;
 
     @Inject
     Admission(
@@ -58,12 +59,14 @@ public class Admission {
             Organisations organisations,
             Keyring keyring,
             Proposals proposals,
-            Commitments commitments) {
+            Commitments commitments,
+            PartnerRequestRepository partnerRequestRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.keyring = keyring;
         this.proposals = proposals;
         this.commitments = commitments;
+        this.partnerRequestRepository = partnerRequestRepository;
     }
 
     /**
@@ -152,10 +155,10 @@ public class Admission {
         SignedIn operator = unitOfWork.user();
         String nameCommit = unitOfWork.inDatabaseOf(
                 operator.organisation(),
-                session ->
-                        commitments.createCommitment(session, CanonicalJson.EMPTY.with("name", organisation.name())));
-        unitOfWork.inControlDatabase(session -> {
-            Applications.request(session, brand.value(), partner.value())
+                () -> commitments.createCommitment(CanonicalJson.EMPTY.with("name", organisation.name())));
+        unitOfWork.inControlDatabase(() -> {
+            partnerRequestRepository
+                    .find(brand.value(), partner.value())
                     .ifPresent(request -> request.moveTo(PartnerRequest.State.PROPOSED));
             return true;
         });
@@ -178,7 +181,7 @@ public class Admission {
     }
 
     private PartyKey partyKey(OrganisationId organisation, OrganisationId tenant, String party) {
-        return unitOfWork.inDatabaseOf(organisation, session -> keyring.partyKey(session, organisation, party, tenant));
+        return unitOfWork.inDatabaseOf(organisation, () -> keyring.partyKey(organisation, party, tenant));
     }
 
     private Licence licence(String brandParty, Grant grant) {

@@ -12,7 +12,6 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.ConfusableNames;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -25,7 +24,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Takes applications of brands for admission. Everyone can apply, so an application creates only one row. */
 @ApplicationScoped
@@ -52,7 +50,7 @@ public class Applying {
         }
     }
 
-    private static final int OPEN_MAX = 2_000;
+    static final int OPEN_MAX = 2_000;
     private static final int TOKEN_BYTES = 24;
     private static final String REFERENCE_SIGNS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
     private static final int REFERENCE_LENGTH = 10;
@@ -64,6 +62,7 @@ public class Applying {
     private final RandomGenerator chance;
     private final Team team;
     private final CurrentUser user;
+    private final ApplicationRepository applicationRepository;
 
     @Inject
     Applying(
@@ -73,7 +72,8 @@ public class Applying {
             Clock clock,
             RandomGenerator chance,
             Team team,
-            CurrentUser user) {
+            CurrentUser user,
+            ApplicationRepository applicationRepository) {
         this.user = user;
 
         this.team = team;
@@ -82,6 +82,7 @@ public class Applying {
         this.mailing = mailing;
         this.clock = clock;
         this.chance = chance;
+        this.applicationRepository = applicationRepository;
     }
 
     /**
@@ -130,10 +131,7 @@ public class Applying {
     /** False for a brand, and while the operators sign for it. */
     boolean canBecomeBrand(OrganisationId partner) {
         return organisations.ownParty(partner).isEmpty()
-                && databases.control(Sql.of(
-                                "SELECT COUNT(*) FROM application WHERE state = 'PROPOSED' AND partner_id = ?",
-                                partner.value())::number)
-                        == 0;
+                && databases.inControlTransaction(() -> applicationRepository.countProposed(partner)) == 0;
     }
 
     private Outcome apply(BrandRequest wish, Optional<Recipient> to, Optional<OrganisationId> partner) {
@@ -153,12 +151,12 @@ public class Applying {
             reference.append(REFERENCE_SIGNS.charAt(chance.nextInt(REFERENCE_SIGNS.length())));
         }
         String key = Secrets.random(chance);
-        return databases.control(session -> {
-            Optional<String> refusal = to.flatMap(recipient -> mailing.refusal(session, recipient));
+        return databases.inControlTransaction(() -> {
+            Optional<String> refusal = to.flatMap(recipient -> mailing.refusal(recipient));
             if (refusal.isPresent()) {
                 return new NotApplied(List.of(refusal.get()));
             }
-            if (!makeRoom(session)) {
+            if (!makeRoom()) {
                 return new NotApplied(List.of("apply.full"));
             }
             String id = OrganisationId.random(chance).value();
@@ -166,15 +164,15 @@ public class Applying {
                     .from(Caller.current().net())
                     .by(partner)
                     .followedBy(Secrets.sha256(key));
-            session.persist(application);
-            to.ifPresent(recipient -> mailing.received(session, application, key, recipient));
+            applicationRepository.insert(application);
+            to.ifPresent(recipient -> mailing.received(application, key, recipient));
             return new Applied(reference.toString(), token, key);
         });
     }
 
     /** When the list is full, the network with the most unvalidated applications loses its oldest, so that a flood displaces only itself. */
-    private static boolean makeRoom(Session session) {
-        List<Application> waiting = waiting(session);
+    private boolean makeRoom() {
+        List<Application> waiting = applicationRepository.waiting();
         if (waiting.size() < OPEN_MAX) {
             return true;
         }
@@ -184,10 +182,8 @@ public class Applying {
                 .values()
                 .stream()
                 .max(Comparator.comparingInt(List::size));
-        most.ifPresent(ofNetwork -> Sql.of(
-                        "DELETE FROM application WHERE id = ? AND proved_at = 0",
-                        ofNetwork.getFirst().id())
-                .execute(session));
+        most.ifPresent(ofNetwork ->
+                applicationRepository.deleteUnproved(ofNetwork.getFirst().id()));
         return most.isPresent();
     }
 
@@ -220,9 +216,7 @@ public class Applying {
     }
 
     private boolean isProposed(String name) {
-        return databases
-                .control(Sql.of("SELECT display_name FROM application WHERE state = 'PROPOSED'")::texts)
-                .stream()
+        return databases.inControlTransaction(() -> applicationRepository.proposedNames()).stream()
                 .anyMatch(known -> ConfusableNames.confusable(known, name));
     }
 
@@ -231,13 +225,5 @@ public class Applying {
         return organisations.all().stream()
                 .filter(known -> known.kind() == Organisation.Kind.BRAND)
                 .anyMatch(known -> BrandRequest.overlap(known.prefixes(), prefixes));
-    }
-
-    static List<Application> waiting(Session session) {
-        return session.createQuery(
-                        "from Application a where a.state in (:states) order by a.createdAt, a.id", Application.class)
-                .setParameterList("states", List.of(Application.State.OPEN, Application.State.PROPOSED))
-                .setMaxResults(OPEN_MAX)
-                .list();
     }
 }

@@ -18,32 +18,38 @@ class AuthorisationRepository {
     private final Session session;
     private final Outbox outbox;
     private final ReadModelQueries readModelQueries;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
-    AuthorisationRepository(Session session, Outbox outbox, ReadModelQueries readModelQueries) {
+    AuthorisationRepository(
+            Session session,
+            Outbox outbox,
+            ReadModelQueries readModelQueries,
+            PartnershipRepository partnershipRepository) {
         this.session = session;
         this.outbox = outbox;
         this.readModelQueries = readModelQueries;
+        this.partnershipRepository = partnershipRepository;
     }
 
     List<CertifiedAuthorisation> all() {
-        return readModelQueries.authorisations(session);
+        return readModelQueries.authorisations();
     }
 
     List<CertifiedAuthorisation> forOwnGoods() {
-        return readModelQueries.authorisationsForOwnGoods(session);
+        return readModelQueries.authorisationsForOwnGoods();
     }
 
     long add(SignedIn admin, String brandParty, Authorise authorisation) {
-        return outbox.add(session, admin.organisation(), brandParty, "authorise", admin, List.of(authorisation));
+        return outbox.add(admin.organisation(), brandParty, "authorise", admin, List.of(authorisation));
     }
 
     long add(SignedIn admin, String brandParty, Revoke revocation) {
-        return outbox.add(session, admin.organisation(), brandParty, "revoke", admin, List.of(revocation));
+        return outbox.add(admin.organisation(), brandParty, "revoke", admin, List.of(revocation));
     }
 
     /** None for a party that is no partner of this brand. */
     List<CertifiedAuthorisation> ofPartner(String party) {
-        return new PartnershipRepository(session).name(party).isPresent() ? readModelQueries.authorisationsOf(session, party) : List.of();
+        return partnershipRepository.name(party).isPresent() ? readModelQueries.authorisationsOf(party) : List.of();
     }
 }

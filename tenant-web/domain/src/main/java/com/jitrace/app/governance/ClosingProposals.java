@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,18 +17,20 @@ class ClosingProposals {
 
     private final UnitOfWork unitOfWork;
     private final ProposalExecution execution;
+    private final ProposalRepository proposalRepository;
 
     @Inject
-    ClosingProposals(UnitOfWork unitOfWork, ProposalExecution execution) {
+    ClosingProposals(UnitOfWork unitOfWork, ProposalExecution execution, ProposalRepository proposalRepository) {
         this.unitOfWork = unitOfWork;
         this.execution = execution;
+        this.proposalRepository = proposalRepository;
     }
 
     /** False when the proposal is not open. */
     boolean decline(String id) {
         SignedIn who = unitOfWork.user();
-        Optional<Proposal> declined = unitOfWork.inControlDatabase(session -> {
-            Proposal proposal = session.find(Proposal.class, id, LockModeType.PESSIMISTIC_WRITE);
+        Optional<Proposal> declined = unitOfWork.inControlDatabase(() -> {
+            Proposal proposal = proposalRepository.lock(id).orElse(null);
             if (proposal == null || proposal.state() != Proposal.State.OPEN) {
                 return Optional.empty();
             }
@@ -42,10 +43,8 @@ class ClosingProposals {
 
     /** Marks the old ones among the newest proposals as expired, and returns all that it has read, newest first. */
     List<Proposal> expireAmongNewest(int rowsMax) {
-        List<Proposal> found = unitOfWork.inControlDatabase(session -> {
-            List<Proposal> rows = session.createQuery("from Proposal p order by p.createdAt desc, p.id", Proposal.class)
-                    .setMaxResults(rowsMax)
-                    .list();
+        List<Proposal> found = unitOfWork.inControlDatabase(() -> {
+            List<Proposal> rows = proposalRepository.newest(rowsMax);
             rows.forEach(row -> row.expireAt(unitOfWork.now()));
             return rows;
         });
@@ -55,17 +54,9 @@ class ClosingProposals {
 
     /** The organisations that were prepared for proposals which nobody can sign any more. */
     List<OrganisationId> abandonedBrands() {
-        return unitOfWork.inControlDatabase(session -> session
-                .createQuery(
-                        "from Proposal p where p.kind = :kind and p.state in :unsigned and p.expiresAt < :before",
-                        Proposal.class)
-                .setParameter("kind", Proposal.Kind.BRAND)
-                .setParameterList(
-                        "unsigned", List.of(Proposal.State.OPEN, Proposal.State.DECLINED, Proposal.State.EXPIRED))
-                .setParameter("before", unitOfWork.now() - ABANDONED_AFTER.toMillis())
-                .list()
-                .stream()
-                .map(proposal -> new OrganisationId(proposal.content().text("organisation")))
-                .toList());
+        return unitOfWork.inControlDatabase(
+                () -> proposalRepository.abandonedBrands(unitOfWork.now() - ABANDONED_AFTER.toMillis()).stream()
+                        .map(proposal -> new OrganisationId(proposal.content().text("organisation")))
+                        .toList());
     }
 }

@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Invitations;
 import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.table.FieldFault;
@@ -16,7 +15,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /**
  * Lets an applicant follow an application, validate the domain and open the first account. There is no account yet, so the key that was shown after
@@ -61,6 +59,8 @@ public class FollowingApplication {
     private final Invitations invitations;
     private final ChainGateway chain;
     private final ApplicantProductRepository applicantProductRepository;
+    private final ApplicationRepository applicationRepository;
+    private final ProposalRepository proposalRepository;
 
     @Inject
     FollowingApplication(
@@ -69,13 +69,17 @@ public class FollowingApplication {
             Accounts accounts,
             Invitations invitations,
             ChainGateway chain,
-            ApplicantProductRepository applicantProductRepository) {
+            ApplicantProductRepository applicantProductRepository,
+            ApplicationRepository applicationRepository,
+            ProposalRepository proposalRepository) {
         this.applicantProductRepository = applicantProductRepository;
         this.databases = databases;
         this.domains = domains;
         this.accounts = accounts;
         this.invitations = invitations;
         this.chain = chain;
+        this.applicationRepository = applicationRepository;
+        this.proposalRepository = proposalRepository;
     }
 
     /** The application with this key; empty when there is none. */
@@ -116,7 +120,9 @@ public class FollowingApplication {
     }
 
     public List<ProductWords> products(String key) {
-        return undecided(key).map(found -> applicantProductRepository.of(found.id())).orElse(List.of());
+        return undecided(key)
+                .map(found -> applicantProductRepository.of(found.id()))
+                .orElse(List.of());
     }
 
     /** Keeps a product for the time after the admission. Returns the faults. */
@@ -146,7 +152,7 @@ public class FollowingApplication {
         return new Standing(
                 found,
                 stage,
-                databases.control(session -> signatures(session, found.proposal())),
+                databases.inControlTransaction(() -> proposalRepository.countSignatures(found.proposal())),
                 chain.genesis().operatorThreshold(),
                 // anyone can apply, so only an admitted brand learns whether a name exists
                 found.state() != Application.State.ADMITTED || invitations.isFree(found.login()));
@@ -160,22 +166,12 @@ public class FollowingApplication {
 
     /** The organisation of an admitted application. */
     private Optional<OrganisationId> organisation(Application admitted) {
-        return databases.control(session -> Optional.ofNullable(session.find(Proposal.class, admitted.proposal()))
+        return databases.inControlTransaction(() -> proposalRepository
+                .find(admitted.proposal())
                 .map(proposal -> new OrganisationId(proposal.content().text("organisation"))));
     }
 
-    private static int signatures(Session session, String proposal) {
-        return session.createQuery(
-                        "select count(s) from ProposalSignature s where s.id.proposalId = :proposal", Long.class)
-                .setParameter("proposal", proposal)
-                .getSingleResult()
-                .intValue();
-    }
-
     private Optional<Application> find(String key) {
-        return databases.control(
-                session -> session.createQuery("from Application a where a.keyHash = :hash", Application.class)
-                        .setParameter("hash", Secrets.sha256(key))
-                        .uniqueResultOptional());
+        return databases.inControlTransaction(() -> applicationRepository.findByKey(key));
     }
 }

@@ -14,19 +14,22 @@ import java.util.Optional;
 public class InvitingBrandAdministrators {
     private final UnitOfWork unitOfWork;
     private final ProposalExecution execution;
+    private final ProposalRepository proposalRepository;
 
     @Inject
-    InvitingBrandAdministrators(UnitOfWork unitOfWork, ProposalExecution execution) {
+    InvitingBrandAdministrators(
+            UnitOfWork unitOfWork, ProposalExecution execution, ProposalRepository proposalRepository) {
         this.unitOfWork = unitOfWork;
         this.execution = execution;
+        this.proposalRepository = proposalRepository;
     }
 
     /** A new link for the first administrator of a brand that the proposal with this id admitted, as long as no link was used. */
     public Optional<String> inviteAgain(String id) {
         SignedIn who = unitOfWork.user();
         return unitOfWork
-                .inControlDatabase(session -> Optional.ofNullable(session.find(Proposal.class, id))
-                        .filter(found -> found.state() == Proposal.State.SENT))
+                .inControlDatabase(
+                        () -> proposalRepository.find(id).filter(found -> found.state() == Proposal.State.SENT))
                 .flatMap(found -> execution.invite(found, who));
     }
 }

@@ -3,6 +3,7 @@ package com.jitrace.app.governance;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -66,16 +67,27 @@ public class InvitingPartners {
 
     private final UnitOfWork unitOfWork;
     private final PartnerRequests requests;
+    private final GovernanceQueries governanceQueries;
+    private final PartnerRequestRepository partnerRequestRepository;
+    private final SuspensionQueries suspensionQueries;
 
     @Inject
-    InvitingPartners(UnitOfWork unitOfWork, PartnerRequests requests) {
+    InvitingPartners(
+            UnitOfWork unitOfWork,
+            PartnerRequests requests,
+            GovernanceQueries governanceQueries,
+            PartnerRequestRepository partnerRequestRepository,
+            SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
         this.requests = requests;
+        this.governanceQueries = governanceQueries;
+        this.partnerRequestRepository = partnerRequestRepository;
+        this.suspensionQueries = suspensionQueries;
     }
 
     /** Creates a new organisation. With the returned link its first account can be opened, which can then invite others. */
     public Outcome inviteNew(String name, String login, Trade trade) {
-        if (unitOfWork.inOwnDatabase(Suspension::isInForce)) {
+        if (unitOfWork.inTransaction(suspensionQueries::isInForce)) {
             return new NotInvited(Suspension.REFUSAL);
         }
         OrganisationId brand = unitOfWork.user().organisation();
@@ -90,7 +102,7 @@ public class InvitingPartners {
 
     /** Asks the operators to admit an existing organisation, which told the brand its reference. */
     public Outcome inviteKnown(String reference) {
-        Optional<String> fault = unitOfWork.inOwnDatabase(Suspension::isInForce)
+        Optional<String> fault = unitOfWork.inTransaction(suspensionQueries::isInForce)
                 ? Optional.of(Suspension.REFUSAL)
                 : requests.againstNumber(unitOfWork.user().organisation());
         if (fault.isPresent()) {
@@ -120,17 +132,19 @@ public class InvitingPartners {
     }
 
     private List<Waiting> all() {
-        return unitOfWork.inControlDatabase(session ->
-                session
-                        .createQuery("from PartnerRequest r order by r.createdAt, r.id", PartnerRequest.class)
-                        .list()
-                        .stream()
-                        .map(r -> new Waiting(
-                                r.brandId(),
-                                session.find(Organisation.class, r.brandId()).name(),
-                                r.partnerId(),
-                                session.find(Organisation.class, r.partnerId()).name(),
-                                r.state()))
-                        .toList());
+        return unitOfWork.inControlDatabase(() -> partnerRequestRepository.all().stream()
+                .map(r -> new Waiting(
+                        r.brandId(),
+                        governanceQueries
+                                .findOrganisation(r.brandId())
+                                .orElseThrow()
+                                .name(),
+                        r.partnerId(),
+                        governanceQueries
+                                .findOrganisation(r.partnerId())
+                                .orElseThrow()
+                                .name(),
+                        r.state()))
+                .toList());
     }
 }

@@ -33,7 +33,7 @@ public class Licences {
         if (organisation.kind() != Organisation.Kind.BRAND) {
             return new Sum(0, 0);
         }
-        List<CertifiedLicence> inForce = databases.of(organisation.id(), readModelQueries::licences).stream()
+        List<CertifiedLicence> inForce = databases.inTransaction(organisation.id(), readModelQueries::licences).stream()
                 .filter(licence -> licence.until() > clock.millis())
                 .toList();
         return new Sum(

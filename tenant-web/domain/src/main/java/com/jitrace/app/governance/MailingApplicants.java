@@ -19,32 +19,32 @@ class MailingApplicants {
 
     private final MailQueue mail;
     private final Sealing sealing;
+    private final Session session;
+    private final ApplicantMailboxRepository applicantMailboxRepository;
 
     @Inject
-    MailingApplicants(MailQueue mail, Sealing sealing) {
+    MailingApplicants(
+            MailQueue mail, Sealing sealing, Session session, ApplicantMailboxRepository applicantMailboxRepository) {
         this.mail = mail;
         this.sealing = sealing;
+        this.session = session;
+        this.applicantMailboxRepository = applicantMailboxRepository;
     }
 
-    Optional<String> refusal(Session session, Recipient to) {
-        return mail.refusal(session, to, "applied");
+    Optional<String> refusal(Recipient to) {
+        return mail.refusal(to, "applied");
     }
 
-    void received(Session session, Application application, String key, Recipient to) {
+    void received(Application application, String key, Recipient to) {
         // the row refers to the application, which may not be written yet
-        session.flush();
-        Sql.of(
-                        "INSERT INTO applicant_mailbox (application_id, address, language, sealed_key) VALUES (?, ?, ?, ?)",
-                        application.id(),
-                        to.address(),
-                        to.language().stored(),
-                        sealing.seal(SEALED_AS, application.id(), key))
-                .execute(session);
-        mail.add(session, MailQueue.APPLICANTS, letter(to, "applied", application, key));
+        applicantMailboxRepository.flush();
+        applicantMailboxRepository.insert(
+                application.id(), to.address(), to.language().stored(), sealing.seal(SEALED_AS, application.id(), key));
+        mail.add(MailQueue.APPLICANTS, letter(to, "applied", application, key));
     }
 
     /** Moves the application on; after a decision the applicant is told, and address and key are forgotten. */
-    void move(Session session, Application application, Application.State next) {
+    void move(Application application, Application.State next) {
         application.moveTo(next);
         if (next == Application.State.ADMITTED || next == Application.State.DECLINED) {
             Sql.of(
@@ -57,9 +57,8 @@ class MailingApplicants {
                                     next.name().toLowerCase(Locale.ROOT),
                                     application,
                                     sealing.open(SEALED_AS, application.id(), row.getString(3))))
-                    .forEach(letter -> mail.add(session, MailQueue.APPLICANTS, letter));
-            Sql.of("DELETE FROM applicant_mailbox WHERE application_id = ?", application.id())
-                    .execute(session);
+                    .forEach(letter -> mail.add(MailQueue.APPLICANTS, letter));
+            applicantMailboxRepository.delete(application.id());
         }
     }
 

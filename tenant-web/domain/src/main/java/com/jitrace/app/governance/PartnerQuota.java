@@ -1,7 +1,6 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -26,22 +25,26 @@ class PartnerQuota {
 
     private final UnitOfWork unitOfWork;
     private final ReadModelQueries readModelQueries;
+    private final GovernanceQueries governanceQueries;
+    private final PartnerRequestRepository partnerRequestRepository;
 
     @Inject
-    PartnerQuota(UnitOfWork unitOfWork, ReadModelQueries readModelQueries) {
+    PartnerQuota(
+            UnitOfWork unitOfWork,
+            ReadModelQueries readModelQueries,
+            GovernanceQueries governanceQueries,
+            PartnerRequestRepository partnerRequestRepository) {
         this.unitOfWork = unitOfWork;
         this.readModelQueries = readModelQueries;
+        this.governanceQueries = governanceQueries;
+        this.partnerRequestRepository = partnerRequestRepository;
     }
 
     /** The key of a text that says why the signed-in organisation cannot add a partner to this brand. */
     Optional<String> refusal(OrganisationId brand) {
-        Map<String, String> askers = unitOfWork
-                .inControlDatabase(session -> session.createQuery(
-                                "from PartnerRequest r where r.brandId = :brand", PartnerRequest.class)
-                        .setParameter("brand", brand.value())
-                        .list())
-                .stream()
-                .collect(Collectors.toMap(PartnerRequest::partnerId, PartnerRequest::askedBy));
+        Map<String, String> askers =
+                unitOfWork.inControlDatabase(() -> partnerRequestRepository.ofBrand(brand)).stream()
+                        .collect(Collectors.toMap(PartnerRequest::partnerId, PartnerRequest::askedBy));
         return askers.size() < PARTNERS_OF_DISTRIBUTOR_MAX
                 ? Optional.empty()
                 : refusal(brand.value(), unitOfWork.user().organisationId(), askers, formerPartners(brand));
@@ -76,11 +79,7 @@ class PartnerQuota {
                         CertifiedAuthorisation::toParty,
                         one -> one.revoked() ? one.revokedAt() : one.until(),
                         Math::max));
-        return unitOfWork
-                .inControlDatabase(session -> session.createQuery("from Party p where p.tenantId = :brand", Party.class)
-                        .setParameter("brand", brand.value())
-                        .list())
-                .stream()
+        return unitOfWork.inControlDatabase(() -> governanceQueries.partiesOf(brand)).stream()
                 .filter(party -> ends.getOrDefault(party.id(), Long.MAX_VALUE) < before)
                 .map(party -> party.organisation().value())
                 .collect(Collectors.toSet());

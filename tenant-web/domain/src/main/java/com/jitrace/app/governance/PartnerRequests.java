@@ -3,11 +3,12 @@ package com.jitrace.app.governance;
 import com.jitrace.app.organisation.account.Invitations;
 import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.OrganisationRepository;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,6 +31,8 @@ public class PartnerRequests {
     private final Invitations invitations;
     private final Applying applying;
     private final PartnerQuota quota;
+    private final PartnerRequestRepository partnerRequestRepository;
+    private final OrganisationRepository organisationRepository;
 
     @Inject
     PartnerRequests(
@@ -37,12 +40,16 @@ public class PartnerRequests {
             Organisations organisations,
             Invitations invitations,
             Applying applying,
-            PartnerQuota quota) {
+            PartnerQuota quota,
+            PartnerRequestRepository partnerRequestRepository,
+            OrganisationRepository organisationRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.invitations = invitations;
         this.applying = applying;
         this.quota = quota;
+        this.partnerRequestRepository = partnerRequestRepository;
+        this.organisationRepository = organisationRepository;
     }
 
     /** The key of a text that says why the brand cannot get a new partner of this name. */
@@ -104,7 +111,7 @@ public class PartnerRequests {
     /** A new link for the first account of a partner that the signed-in organisation created; empty once that has an account. */
     public Optional<String> renewLink(String party) {
         return organisations
-                .partyById(Sql.ascii(party))
+                .partyById(AsciiColumn.searchValue(party))
                 .flatMap(found -> invitations.renewFirst(found.organisation(), unitOfWork.user()));
     }
 
@@ -120,12 +127,12 @@ public class PartnerRequests {
 
     /** False when the brand has asked for it before. */
     public boolean ask(OrganisationId brand, OrganisationId partner) {
-        return unitOfWork.inControlDatabase(session -> {
-            if (Applications.request(session, brand.value(), partner.value()).isPresent()) {
+        return unitOfWork.inControlDatabase(() -> {
+            if (partnerRequestRepository.find(brand.value(), partner.value()).isPresent()) {
                 return false;
             }
-            Organisations.chargeTo(session, partner, brand);
-            session.persist(new PartnerRequest(
+            organisationRepository.chargeTo(partner, brand);
+            partnerRequestRepository.insert(new PartnerRequest(
                     unitOfWork.newId(), brand.value(), partner.value(), unitOfWork.user(), unitOfWork.now()));
             return true;
         });
@@ -134,15 +141,17 @@ public class PartnerRequests {
     /** Whether it has no party for the brand, and the operators are not signing for one. */
     public boolean isAdmissible(OrganisationId brand, OrganisationId partner) {
         return organisations.findParty(partner, brand, PartyScope.ANY).isEmpty()
-                && unitOfWork.inControlDatabase(session -> Applications.request(session, brand.value(), partner.value())
+                && unitOfWork.inControlDatabase(() -> partnerRequestRepository
+                        .find(brand.value(), partner.value())
                         .filter(request -> request.state() != PartnerRequest.State.OPEN)
                         .isEmpty());
     }
 
     /** Takes the request from the operators' list; needs no user. */
     public void admitted(OrganisationId brand, OrganisationId partner) {
-        unitOfWork.inControlDatabase(session -> {
-            Applications.request(session, brand.value(), partner.value())
+        unitOfWork.inControlDatabase(() -> {
+            partnerRequestRepository
+                    .find(brand.value(), partner.value())
                     .ifPresent(request -> request.moveTo(PartnerRequest.State.ADMITTED));
             return true;
         });

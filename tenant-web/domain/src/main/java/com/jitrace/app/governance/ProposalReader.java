@@ -7,50 +7,38 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Reads a proposal with its signatures in the caller's transaction, beside the operators and the threshold of the chain. */
 @ApplicationScoped
 class ProposalReader {
     private final ChainGateway chain;
+    private final ProposalRepository proposalRepository;
 
     @Inject
-    ProposalReader(ChainGateway chain) {
+    ProposalReader(ChainGateway chain, ProposalRepository proposalRepository) {
         this.chain = chain;
+        this.proposalRepository = proposalRepository;
     }
 
-    Proposals.View view(Session session, Proposal found) {
+    Proposals.View view(Proposal found) {
         return new Proposals.View(
                 found.id(),
                 found.kind(),
                 found.about(),
                 found.state(),
-                List.copyOf(signatures(session, found.id()).keySet()),
+                List.copyOf(proposalRepository.signaturesByOperator(found.id()).keySet()),
                 chain.genesis().operatorThreshold(),
                 found.outboxId(),
                 found.createdAt(),
                 found.expiresAt());
     }
 
-    ProposalSignatures ballot(Session session, Proposal proposal) {
+    ProposalSignatures ballot(Proposal proposal) {
         return new ProposalSignatures(
                 chain.genesis().asOperators(),
                 chain.genesis().chainId(),
                 proposal.statements(),
-                signatures(session, proposal.id()));
-    }
-
-    private static Map<String, List<String>> signatures(Session session, String id) {
-        return session
-                .createQuery("from ProposalSignature s where s.id.proposalId = :id", ProposalSignature.class)
-                .setParameter("id", id)
-                .list()
-                .stream()
-                .collect(Collectors.toMap(
-                        ProposalSignature::operator, ProposalSignature::signatures, (a, b) -> a, TreeMap::new));
+                proposalRepository.signaturesByOperator(proposal.id()));
     }
 
     String toSign(Proposal proposal) {

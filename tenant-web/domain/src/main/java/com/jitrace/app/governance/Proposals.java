@@ -60,6 +60,9 @@ public class Proposals {
     private final SigningProposals signing;
     private final SendingProposals sending;
     private final ClosingProposals closing;
+    private final ApplicationRepository applicationRepository;
+    private final Founding founding;
+    private final ProposalRepository proposalRepository;
 
     @Inject
     Proposals(
@@ -67,12 +70,18 @@ public class Proposals {
             ProposalReader reader,
             SigningProposals signing,
             SendingProposals sending,
-            ClosingProposals closing) {
+            ClosingProposals closing,
+            ApplicationRepository applicationRepository,
+            Founding founding,
+            ProposalRepository proposalRepository) {
         this.unitOfWork = unitOfWork;
         this.reader = reader;
         this.signing = signing;
         this.sending = sending;
         this.closing = closing;
+        this.applicationRepository = applicationRepository;
+        this.founding = founding;
+        this.proposalRepository = proposalRepository;
     }
 
     /** Creates a proposal. It is signed at once if this server keeps the key of the signed-in operator. */
@@ -80,10 +89,10 @@ public class Proposals {
         SignedIn operator = unitOfWork.user();
         String id = unitOfWork.newId();
         long now = unitOfWork.now();
-        unitOfWork.inControlDatabase(session -> {
-            session.persist(
+        unitOfWork.inControlDatabase(() -> {
+            proposalRepository.insert(
                     new Proposal(id, kind, about, statements, content).by(operator, now, now + OPEN_FOR.toMillis()));
-            Applications.application(session, content).ifPresent(answered -> answered.proposedAs(id));
+            applicationRepository.ofProposal(content).ifPresent(answered -> answered.proposedAs(id));
             return true;
         });
         return signer().isPresent() && approve(id) instanceof Stands stands
@@ -93,7 +102,7 @@ public class Proposals {
 
     /** Whether the operators' own party is on its way to the chain, or waits for signatures. */
     boolean foundingStands(OrganisationId home) {
-        return unitOfWork.inControlDatabase(session -> Founding.stands(session, home));
+        return unitOfWork.inControlDatabase(() -> founding.stands(home));
     }
 
     List<OrganisationId> abandonedBrands() {
@@ -101,8 +110,7 @@ public class Proposals {
     }
 
     public Optional<View> find(String id) {
-        return unitOfWork.inControlDatabase(session ->
-                Optional.ofNullable(session.find(Proposal.class, id)).map(found -> reader.view(session, found)));
+        return unitOfWork.inControlDatabase(() -> proposalRepository.find(id).map(found -> reader.view(found)));
     }
 
     /** The operator whose key this server keeps for the signed-in account. */
@@ -147,15 +155,14 @@ public class Proposals {
     public List<View> all() {
         List<Proposal> found = closing.expireAmongNewest(ROWS_MAX);
         found.stream().filter(row -> row.state() == Proposal.State.READY).forEach(row -> sending.send(row.id()));
-        return unitOfWork.inControlDatabase(session -> found.stream()
-                .map(row -> reader.view(session, session.find(Proposal.class, row.id())))
+        return unitOfWork.inControlDatabase(() -> found.stream()
+                .map(row -> reader.view(proposalRepository.find(row.id()).orElse(null)))
                 .toList());
     }
 
     /** The file for signing offline, {@code {"chain":…,"s":[…]}}, which {@code chain.jar approve} reads. */
     public Optional<String> toSign(String id) {
-        return unitOfWork.inControlDatabase(
-                session -> Optional.ofNullable(session.find(Proposal.class, id)).map(reader::toSign));
+        return unitOfWork.inControlDatabase(() -> proposalRepository.find(id).map(reader::toSign));
     }
 
     /** Names of the chain's operators. */

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.Evidence;
@@ -24,17 +24,20 @@ import java.util.Optional;
 public class ReportingEquivocation {
     private final ChainGateway chain;
     private final Databases databases;
-    private final Keyring keyring;
+
     private final Outbox outbox;
     private final CurrentUser user;
+    private final KeyRepository keyRepository;
 
     @Inject
-    ReportingEquivocation(ChainGateway chain, Databases databases, Keyring keyring, Outbox outbox, CurrentUser user) {
+    ReportingEquivocation(
+            ChainGateway chain, Databases databases, Outbox outbox, CurrentUser user, KeyRepository keyRepository) {
         this.chain = chain;
         this.databases = databases;
-        this.keyring = keyring;
+
         this.outbox = outbox;
         this.user = user;
+        this.keyRepository = keyRepository;
     }
 
     /**
@@ -48,12 +51,11 @@ public class ReportingEquivocation {
         return chain.network().evidence().stream()
                 .filter(lie -> lie.vkey().equals(vkey) && !lie.entered())
                 .findFirst()
-                .map(lie -> databases.of(
+                .map(lie -> databases.inTransaction(
                         who.organisation(),
-                        session -> outbox.add(
-                                session,
+                        () -> outbox.add(
                                 who.organisation(),
-                                keyring.partyKeys(session).stream()
+                                keyRepository.partyKeys().stream()
                                         .findFirst()
                                         .orElseThrow(() -> new IllegalStateException("the operator has no party yet"))
                                         .partyId(),

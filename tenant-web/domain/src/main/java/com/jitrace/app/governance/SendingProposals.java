@@ -1,15 +1,14 @@
 package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.Locale;
 import java.util.Optional;
-import org.hibernate.Session;
 import org.hibernate.exception.ConstraintViolationException;
 
 /** Sends a proposal with enough signatures to the chain, once. */
@@ -23,15 +22,25 @@ class SendingProposals {
     private final Keyring keyring;
     private final ProposalExecution execution;
     private final ProposalReader reader;
+    private final ProposalRepository proposalRepository;
+    private final KeyRepository keyRepository;
 
     @Inject
     SendingProposals(
-            UnitOfWork unitOfWork, Outbox outbox, Keyring keyring, ProposalExecution execution, ProposalReader reader) {
+            UnitOfWork unitOfWork,
+            Outbox outbox,
+            Keyring keyring,
+            ProposalExecution execution,
+            ProposalReader reader,
+            ProposalRepository proposalRepository,
+            KeyRepository keyRepository) {
         this.unitOfWork = unitOfWork;
         this.outbox = outbox;
         this.keyring = keyring;
         this.execution = execution;
         this.reader = reader;
+        this.proposalRepository = proposalRepository;
+        this.keyRepository = keyRepository;
     }
 
     /**
@@ -40,18 +49,19 @@ class SendingProposals {
      */
     synchronized Optional<String> send(String id) {
         SignedIn who = unitOfWork.user();
-        Optional<ProposalSignatures> ready =
-                unitOfWork.inControlDatabase(session -> Optional.ofNullable(session.find(Proposal.class, id))
-                        .filter(found -> found.state() == Proposal.State.READY)
-                        .map(found -> reader.ballot(session, found)));
+        Optional<ProposalSignatures> ready = unitOfWork.inControlDatabase(() -> proposalRepository
+                .find(id)
+                .filter(found -> found.state() == Proposal.State.READY)
+                .map(found -> reader.ballot(found)));
         if (ready.isEmpty()) {
             return Optional.empty();
         }
-        Proposal proposal = unitOfWork.inControlDatabase(session -> session.find(Proposal.class, id));
+        Proposal proposal =
+                unitOfWork.inControlDatabase(() -> proposalRepository.find(id).orElse(null));
         prepare(proposal);
         long row = intoOutbox(proposal, ready.get(), who);
-        boolean first = unitOfWork.inControlDatabase(session -> {
-            Proposal stored = session.find(Proposal.class, id, LockModeType.PESSIMISTIC_WRITE);
+        boolean first = unitOfWork.inControlDatabase(() -> {
+            Proposal stored = proposalRepository.lock(id).orElseThrow();
             boolean mine = stored.state() == Proposal.State.READY;
             if (mine) {
                 stored.sent(row, who.accountId(), unitOfWork.now());
@@ -77,34 +87,32 @@ class SendingProposals {
 
     private long intoOutbox(Proposal proposal, ProposalSignatures ballot, SignedIn who) {
         try {
-            return unitOfWork.inDatabaseOf(proposal.home(), session -> {
-                SentProposal known = session.find(SentProposal.class, proposal.id());
+            return unitOfWork.inDatabaseOf(proposal.home(), () -> {
+                SentProposal known =
+                        proposalRepository.findSentProposal(proposal.id()).orElse(null);
                 if (known != null) {
                     return known.outboxId();
                 }
                 long row = outbox.add(
-                        session,
                         proposal.home(),
-                        operatorParty(session),
+                        operatorParty(),
                         proposal.kind().name().toLowerCase(Locale.ROOT),
                         who,
                         ballot.signed());
-                session.persist(new SentProposal(proposal.id(), row));
-                session.flush();
+                proposalRepository.insert(new SentProposal(proposal.id(), row));
+                proposalRepository.flush();
                 return row;
             });
         } catch (RuntimeException raced) {
             return unitOfWork
-                    .inDatabaseOf(
-                            proposal.home(),
-                            session -> Optional.ofNullable(session.find(SentProposal.class, proposal.id())))
+                    .inDatabaseOf(proposal.home(), () -> proposalRepository.findSentProposal(proposal.id()))
                     .map(SentProposal::outboxId)
                     .orElseThrow(() -> raced);
         }
     }
 
-    private String operatorParty(Session session) {
-        return keyring.partyKeys(session).stream()
+    private String operatorParty() {
+        return keyRepository.partyKeys().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the operator has no party yet"))
                 .partyId();

@@ -3,7 +3,7 @@ package com.jitrace.app.governance;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.VisiblePartner;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,30 +20,30 @@ import java.util.stream.Collectors;
 @Allowed(Role.BRAND_ADMIN)
 public class ShowingPartners {
     private final Databases databases;
-    private final Partners partners;
+
     private final CurrentUser user;
     private final Clock clock;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
-    ShowingPartners(Databases databases, Partners partners, CurrentUser user, Clock clock) {
+    ShowingPartners(Databases databases, CurrentUser user, Clock clock, PartnershipRepository partnershipRepository) {
         this.databases = databases;
-        this.partners = partners;
+
         this.user = user;
         this.clock = clock;
+        this.partnershipRepository = partnershipRepository;
     }
 
     /** Sets the partners that one partner can see; false when one of them is no partner of this brand. */
     public boolean show(String partyId, Set<String> others) {
-        return databases.of(user.required().organisation(), session -> {
-            Set<String> known = partners.ids(session);
+        return databases.inTransaction(user.required().organisation(), () -> {
+            Set<String> known = partnershipRepository.ids();
             if (!known.contains(partyId) || !known.containsAll(others) || others.contains(partyId)) {
                 return false;
             }
-            session.createMutationQuery("delete from VisiblePartner v where v.id.partyId = :party")
-                    .setParameter("party", partyId)
-                    .executeUpdate();
+            partnershipRepository.deleteVisiblePartners(partyId);
             for (String other : others) {
-                session.persist(new VisiblePartner(new VisiblePartner.Id(partyId, other), clock.millis()));
+                partnershipRepository.insert(new VisiblePartner(new VisiblePartner.Id(partyId, other), clock.millis()));
             }
             return true;
         });
@@ -52,13 +52,7 @@ public class ShowingPartners {
     /** For each partner that sees others, their names; both sorted by name. */
     public Map<String, List<String>> allShown() {
         return databases
-                .of(
-                        user.required().organisation(),
-                        session -> session.createQuery(
-                                        "select p.name, o.name from VisiblePartner v, Partner p, Partner o where p.partyId = v.id.partyId"
-                                                + " and o.partyId = v.id.seesPartyId order by p.name, o.name",
-                                        Object[].class)
-                                .list())
+                .inTransaction(user.required().organisation(), () -> partnershipRepository.visiblePartnerNames())
                 .stream()
                 .collect(Collectors.groupingBy(
                         pair -> (String) pair[0],

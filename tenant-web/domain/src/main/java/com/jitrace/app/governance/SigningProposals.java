@@ -9,7 +9,6 @@ import com.jitrace.chain.entry.Approval;
 import com.jitrace.chain.entry.Governed;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,13 +19,23 @@ class SigningProposals {
     private final OperatorKeys keys;
     private final Accounts accounts;
     private final ProposalReader reader;
+    private final Founding founding;
+    private final ProposalRepository proposalRepository;
 
     @Inject
-    SigningProposals(UnitOfWork unitOfWork, OperatorKeys keys, Accounts accounts, ProposalReader reader) {
+    SigningProposals(
+            UnitOfWork unitOfWork,
+            OperatorKeys keys,
+            Accounts accounts,
+            ProposalReader reader,
+            Founding founding,
+            ProposalRepository proposalRepository) {
         this.unitOfWork = unitOfWork;
         this.keys = keys;
         this.accounts = accounts;
         this.reader = reader;
+        this.founding = founding;
+        this.proposalRepository = proposalRepository;
     }
 
     Optional<String> signer() {
@@ -43,7 +52,7 @@ class SigningProposals {
             throw new NotAllowed("a person signs with one key");
         }
         List<Governed> statements = unitOfWork.inControlDatabase(
-                session -> session.find(Proposal.class, id).statements());
+                () -> proposalRepository.find(id).orElseThrow().statements());
         for (String login : keys.logins()) {
             add(
                     id,
@@ -58,8 +67,8 @@ class SigningProposals {
         if (operator.isEmpty()) {
             return Optional.of("proposals.no-key");
         }
-        Optional<List<Governed>> statements = unitOfWork.inControlDatabase(
-                session -> Optional.ofNullable(session.find(Proposal.class, id)).map(Proposal::statements));
+        Optional<List<Governed>> statements =
+                unitOfWork.inControlDatabase(() -> proposalRepository.find(id).map(Proposal::statements));
         if (statements.isEmpty()) {
             return Optional.of("proposals.unknown");
         }
@@ -75,8 +84,8 @@ class SigningProposals {
 
     private Optional<String> add(String id, String operator, List<String> offered, boolean offline) {
         SignedIn who = unitOfWork.user();
-        return unitOfWork.inControlDatabase(session -> {
-            Proposal proposal = session.find(Proposal.class, id, LockModeType.PESSIMISTIC_WRITE);
+        return unitOfWork.inControlDatabase(() -> {
+            Proposal proposal = proposalRepository.lock(id).orElse(null);
             if (proposal == null) {
                 return Optional.of("proposals.unknown");
             }
@@ -84,7 +93,7 @@ class SigningProposals {
             if (proposal.state() != Proposal.State.OPEN) {
                 return Optional.of("proposals.closed");
             }
-            ProposalSignatures ballot = reader.ballot(session, proposal);
+            ProposalSignatures ballot = reader.ballot(proposal);
             if (ballot.signatures().containsKey(operator)) {
                 return Optional.of("proposals.signed-already");
             }
@@ -92,10 +101,10 @@ class SigningProposals {
                 return Optional.of("proposals.wrong-signature");
             }
             boolean enough = ballot.with(operator, offered).enough();
-            if (enough && !Founding.lets(session, proposal)) {
+            if (enough && !founding.lets(proposal)) {
                 return Optional.of("proposals.operator-first");
             }
-            session.persist(new ProposalSignature(
+            proposalRepository.insert(new ProposalSignature(
                     new ProposalSignature.Id(id, operator), offered, who.accountId(), offline, unitOfWork.now()));
             if (enough) {
                 proposal.ready();

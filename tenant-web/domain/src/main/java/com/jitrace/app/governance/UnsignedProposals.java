@@ -11,7 +11,6 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Finds the proposals that the signed-in operator has not signed yet. */
 @ApplicationScoped
@@ -29,38 +28,33 @@ public class UnsignedProposals {
     private final Accounts accounts;
     private final CurrentUser user;
     private final Clock clock;
+    private final ProposalRepository proposalRepository;
 
     @Inject
-    UnsignedProposals(Databases databases, OperatorKeys keys, Accounts accounts, CurrentUser user, Clock clock) {
+    UnsignedProposals(
+            Databases databases,
+            OperatorKeys keys,
+            Accounts accounts,
+            CurrentUser user,
+            Clock clock,
+            ProposalRepository proposalRepository) {
         this.databases = databases;
         this.keys = keys;
         this.accounts = accounts;
         this.user = user;
         this.clock = clock;
+        this.proposalRepository = proposalRepository;
     }
 
     /** The oldest first, because the operators' own party must be signed before later proposals. */
     public List<Unsigned> all() {
         SignedIn who = user.required();
         Optional<String> operator = keys.operatorOf(accounts.login(who.accountId()));
-        return databases.control(session -> session
-                .createQuery(
-                        "from Proposal p where p.state = :open and p.expiresAt >= :now order by p.createdAt, p.id",
-                        Proposal.class)
-                .setParameter("open", Proposal.State.OPEN)
-                .setParameter("now", clock.millis())
-                .list()
-                .stream()
-                .filter(proposal -> signatures(session, proposal).stream()
+        return databases.inControlTransaction(() -> proposalRepository.open(clock.millis()).stream()
+                .filter(proposal -> proposalRepository.signatures(proposal).stream()
                         .noneMatch(known -> known.accountId().equals(who.accountId())
                                 || operator.filter(known.operator()::equals).isPresent()))
                 .map(proposal -> new Unsigned(proposal.kind(), proposal.about()))
                 .toList());
-    }
-
-    private static List<ProposalSignature> signatures(Session session, Proposal proposal) {
-        return session.createQuery("from ProposalSignature s where s.id.proposalId = :id", ProposalSignature.class)
-                .setParameter("id", proposal.id())
-                .list();
     }
 }

@@ -4,7 +4,6 @@ import com.jitrace.app.organisation.domainvalidation.DomainTokens;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.time.Clock;
 import java.util.Optional;
 
@@ -14,26 +13,27 @@ class ValidatingDomains {
     private final Databases databases;
     private final DomainTokens proofs;
     private final Clock clock;
+    private final ApplicationRepository applicationRepository;
 
     @Inject
-    ValidatingDomains(Databases databases, DomainTokens proofs, Clock clock) {
+    ValidatingDomains(
+            Databases databases, DomainTokens proofs, Clock clock, ApplicationRepository applicationRepository) {
         this.databases = databases;
         this.proofs = proofs;
         this.clock = clock;
+        this.applicationRepository = applicationRepository;
     }
 
     /** The application afterwards, or empty when there is none. A validated domain stays validated. */
     Optional<Application> prove(String id) {
-        Optional<Application> known =
-                databases.control(session -> Optional.ofNullable(session.find(Application.class, id)));
+        Optional<Application> known = databases.inControlTransaction(() -> applicationRepository.find(id));
         if (known.isEmpty()) {
             return known;
         }
         Optional<DomainTokens.Found> found =
                 proofs.look(known.get().domain(), known.get().token());
-        return databases.control(session -> {
-            Optional<Application> application =
-                    Optional.ofNullable(session.find(Application.class, id, LockModeType.PESSIMISTIC_WRITE));
+        return databases.inControlTransaction(() -> {
+            Optional<Application> application = applicationRepository.lock(id);
             application.ifPresent(one -> one.checked(found.map(Enum::name).orElse(""), clock.millis()));
             return application;
         });

@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -29,14 +28,22 @@ public class EndingOrganisation {
     private final SecurityLog log;
     private final CurrentUser user;
     private final Clock clock;
+    private final ExportQueries exportQueries;
 
     @Inject
-    EndingOrganisation(Databases databases, Team team, SecurityLog log, CurrentUser user, Clock clock) {
+    EndingOrganisation(
+            Databases databases,
+            Team team,
+            SecurityLog log,
+            CurrentUser user,
+            Clock clock,
+            ExportQueries exportQueries) {
         this.databases = databases;
         this.team = team;
         this.log = log;
         this.user = user;
         this.clock = clock;
+        this.exportQueries = exportQueries;
     }
 
     /** The announced end in milliseconds since 1970, UTC, or 0. */
@@ -50,8 +57,8 @@ public class EndingOrganisation {
         Role.AUDITOR
     })
     public long readEnd() {
-        return databases.control(Sql.of(
-                "SELECT ends_at FROM organisation WHERE id = ?", user.required().organisationId())::number);
+        return databases.inControlTransaction(
+                () -> exportQueries.endOf(user.required().organisationId()));
     }
 
     /** False when the typed name is not the organisation's. */
@@ -81,9 +88,8 @@ public class EndingOrganisation {
     }
 
     private void store(SignedIn admin, long end) {
-        databases.control(session -> {
-            Sql.of("UPDATE organisation SET ends_at = ? WHERE id = ? AND ended = 0", end, admin.organisationId())
-                    .execute(session);
+        databases.inControlTransaction(() -> {
+            exportQueries.setEnd(end, admin.organisationId());
             return true;
         });
     }

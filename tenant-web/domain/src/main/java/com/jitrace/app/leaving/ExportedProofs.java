@@ -2,7 +2,7 @@ package com.jitrace.app.leaving;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.EntryProof;
@@ -20,15 +20,13 @@ record ExportedProofs(Databases databases, ChainGateway chain, OrganisationId or
     private static final int WAITS_MAX = 120;
     private static final long WAIT_MILLIS = 250;
 
-    /** One decision; several may share a batch. */
-    private record Batch(long row, String id, int firstEntry, int entries) {}
-
-    void write() throws IOException, InterruptedException {
+    void write(ExportQueries exportQueries, ItemHistoryQueries itemHistoryQueries)
+            throws IOException, InterruptedException {
         zip.file("proofs/signed.jsonl");
-        for (List<Batch> page = signed(0);
+        for (List<ExportQueries.Batch> page = signed(exportQueries, 0);
                 !page.isEmpty();
-                page = signed(page.getLast().row())) {
-            for (Batch batch : page) {
+                page = signed(exportQueries, page.getLast().row())) {
+            for (ExportQueries.Batch batch : page) {
                 if (!(chain.outcome(batch.id()) instanceof Outcome.Final place)) {
                     throw new IllegalStateException("this node's chain lacks the final batch " + batch.id());
                 }
@@ -41,7 +39,9 @@ record ExportedProofs(Databases databases, ChainGateway chain, OrganisationId or
             }
         }
         zip.file("proofs/told.jsonl");
-        for (List<Long> page = told(0); !page.isEmpty(); page = told(page.getLast())) {
+        for (List<Long> page = told(itemHistoryQueries, 0);
+                !page.isEmpty();
+                page = told(itemHistoryQueries, page.getLast())) {
             for (long index : page) {
                 prove(index);
             }
@@ -51,26 +51,12 @@ record ExportedProofs(Databases databases, ChainGateway chain, OrganisationId or
         zip.file("proofs/succession.json").write(chain.succession().canonical());
     }
 
-    private List<Batch> signed(long after) {
-        return databases.of(
-                organisation,
-                session -> Sql.of(
-                                "SELECT id, batch_id, first_entry, JSON_LENGTH(statements, '$.s') FROM outbox WHERE state = 'FINAL' AND id > ? ORDER BY id LIMIT ?",
-                                after,
-                                PAGE_ROWS_MAX)
-                        .list(
-                                session,
-                                row -> new Batch(row.getLong(1), row.getString(2), row.getInt(3), row.getInt(4))));
+    private List<ExportQueries.Batch> signed(ExportQueries exportQueries, long after) {
+        return databases.inTransaction(organisation, () -> exportQueries.signedBatches(after, PAGE_ROWS_MAX));
     }
 
-    private List<Long> told(long after) {
-        return databases.of(
-                organisation,
-                session -> Sql.of(
-                                "SELECT DISTINCT leaf_index FROM rm_event WHERE leaf_index > ? ORDER BY leaf_index LIMIT ?",
-                                after,
-                                PAGE_ROWS_MAX)
-                        .list(session, row -> row.getLong(1)));
+    private List<Long> told(ItemHistoryQueries itemHistoryQueries, long after) {
+        return databases.inTransaction(organisation, () -> itemHistoryQueries.leavesAfter(after, PAGE_ROWS_MAX));
     }
 
     private void prove(long index) throws InterruptedException {

@@ -9,7 +9,6 @@ import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.PassportSchema;
 import com.jitrace.app.text.Language;
@@ -36,13 +35,12 @@ class ExportedSite {
     /** Each code is a file, and the ZIP's directory is kept in memory until its end. */
     static final long CODES_MAX = 250_000;
 
-    static final Sql CODES = Sql.of("SELECT COALESCE(SUM(issued), 0) FROM rm_licence");
-
     private final Databases databases;
     private final Organisations organisations;
     private final RevealingCodes revealing;
     private final SiteRecords records;
     private final ChainGateway chain;
+    private final ExportQueries exportQueries;
 
     @Inject
     ExportedSite(
@@ -50,12 +48,14 @@ class ExportedSite {
             Organisations organisations,
             RevealingCodes revealing,
             SiteRecords records,
-            ChainGateway chain) {
+            ChainGateway chain,
+            ExportQueries exportQueries) {
         this.databases = databases;
         this.organisations = organisations;
         this.revealing = revealing;
         this.records = records;
         this.chain = chain;
+        this.exportQueries = exportQueries;
     }
 
     void write(OrganisationId brand, List<String> batches, ExportZip zip) throws IOException, InterruptedException {
@@ -104,12 +104,7 @@ class ExportedSite {
     }
 
     private List<ProductIdentifier> modelsAndLots(OrganisationId brand) {
-        return databases.of(
-                brand,
-                session -> Sql.of("SELECT p.gtin, l.label FROM product p"
-                                + " JOIN (SELECT product_id, label FROM production_lot UNION SELECT id, '' FROM product) l ON l.product_id = p.id"
-                                + " WHERE p.id IN (SELECT product_id FROM passport_version)")
-                        .list(session, row -> new ProductIdentifier(row.getString(1), row.getString(2), "")));
+        return databases.inTransaction(brand, () -> exportQueries.modelsAndLots());
     }
 
     private static void writeRecord(ExportZip zip, String name, JsonObject record) throws IOException {

@@ -1,5 +1,6 @@
 package com.jitrace.app.leaving;
 
+import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -15,14 +16,12 @@ import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Exports all that an organisation has. A brand's export holds its codes, so a second administrator decides, as for any list of codes. */
 @ApplicationScoped
@@ -41,14 +40,25 @@ public class ExportingEverything implements Decidable {
     private final TwoPersons twoPersons;
     private final Jobs jobs;
     private final SecurityLog log;
+    private final CodeBatchRepository codeBatchRepository;
+    private final ExportQueries exportQueries;
 
     @Inject
-    ExportingEverything(Databases databases, Team team, TwoPersons twoPersons, Jobs jobs, SecurityLog log) {
+    ExportingEverything(
+            Databases databases,
+            Team team,
+            TwoPersons twoPersons,
+            Jobs jobs,
+            SecurityLog log,
+            CodeBatchRepository codeBatchRepository,
+            ExportQueries exportQueries) {
         this.databases = databases;
         this.team = team;
         this.twoPersons = twoPersons;
         this.jobs = jobs;
         this.log = log;
+        this.codeBatchRepository = codeBatchRepository;
+        this.exportQueries = exportQueries;
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
@@ -59,7 +69,8 @@ public class ExportingEverything implements Decidable {
     /** The same with a static site that answers for the brand's codes. */
     @Allowed(Role.BRAND_ADMIN)
     public Asking askWithSite() {
-        return databases.of(team.leader().organisation(), ExportedSite.CODES::number) > ExportedSite.CODES_MAX
+        return databases.inTransaction(team.leader().organisation(), () -> exportQueries.countCodes())
+                        > ExportedSite.CODES_MAX
                 ? Asking.SITE_TOO_LARGE
                 : ask(CanonicalJson.EMPTY.with("site", 1));
     }
@@ -70,31 +81,23 @@ public class ExportingEverything implements Decidable {
         if (isAsked() || newest().filter(job -> !job.isOver()).isPresent()) {
             return Asking.UNDER_WAY;
         }
-        return databases.of(admin.organisation(), session -> {
-            if (Sql.of("SELECT COUNT(*) FROM code_batch").number(session) == 0) {
-                start(session, admin, CanonicalJson.EMPTY.with("codes", 0));
+        return databases.inTransaction(admin.organisation(), () -> {
+            if (codeBatchRepository.hasAny()) {
+                start(admin, CanonicalJson.EMPTY.with("codes", 0));
                 return Asking.STARTED;
             }
-            twoPersons.ask(session, new Question(KIND, admin.organisationName(), options));
+            twoPersons.ask(new Question(KIND, admin.organisationName(), options));
             return Asking.NEEDS_APPROVAL;
         });
     }
 
     /** Whether a request waits for the second administrator. */
     public boolean isAsked() {
-        return databases.of(
-                        team.leader().organisation(),
-                        Sql.of("SELECT COUNT(*) FROM approval_request WHERE kind = ? AND state = 'WAITING'", KIND)
-                                ::number)
-                > 0;
+        return databases.inTransaction(team.leader().organisation(), () -> exportQueries.countWaiting()) > 0;
     }
 
     public Optional<Job> newest() {
-        return databases
-                .of(
-                        team.leader().organisation(),
-                        Sql.of("SELECT id FROM job WHERE kind = ? ORDER BY created_at DESC LIMIT 1", KIND)::texts)
-                .stream()
+        return databases.inTransaction(team.leader().organisation(), () -> exportQueries.newestOfKind()).stream()
                 .findFirst()
                 .flatMap(jobs::find);
     }
@@ -120,13 +123,13 @@ public class ExportingEverything implements Decidable {
     }
 
     @Override
-    public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
-        return new Executed("job:"
-                + start(session, decider, request.content().with("codes", 1)).id());
+    public Execution execute(SignedIn decider, ApprovalRequest request) {
+        return new Executed(
+                "job:" + start(decider, request.content().with("codes", 1)).id());
     }
 
     /** @param options "codes" is 1 if two people decided; otherwise codes that are ordered meanwhile stay out */
-    private Job start(Session session, SignedIn who, CanonicalJson options) {
-        return jobs.start(session, new JobRequest(KIND, who.organisationName(), options, 1));
+    private Job start(SignedIn who, CanonicalJson options) {
+        return jobs.start(new JobRequest(KIND, who.organisationName(), options, 1));
     }
 }

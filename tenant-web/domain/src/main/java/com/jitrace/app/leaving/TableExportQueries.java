@@ -34,6 +34,8 @@ import com.jitrace.app.supply.receiving.WaitingScanRepository;
 import com.jitrace.app.supply.registration.SupplierSheetRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.RunRepository;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.io.IOException;
@@ -46,9 +48,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** Writes an organisation's tables as JSON Lines, each in many short transactions. */
-record TableExportQueries(Databases databases, OrganisationId organisation, ExportZip zip) {
+record TableExportQueries(Session session, Databases databases, OrganisationId organisation, ExportZip zip) {
     private static final List<String> LISTED = List.of("""
             customer_state brand_field pack_choice pack_finding route route_receipt shop_order
             lost_record restore_review rm_own_key
@@ -110,9 +113,9 @@ record TableExportQueries(Databases databases, OrganisationId organisation, Expo
 
     void write(String table) throws IOException {
         zip.file("tables/" + table + ".jsonl");
-        List<String> key = databases.of(
+        List<String> key = databases.inTransaction(
                 organisation,
-                session -> Sql.of("SHOW KEYS FROM " + table + " WHERE Key_name = 'PRIMARY'")
+                () -> Sql.of("SHOW KEYS FROM " + table + " WHERE Key_name = 'PRIMARY'")
                         .list(session, row -> row.getString("Column_name")));
         // runs share rows, but each gets one line
         ItemRun.Joiner runs = new ItemRun.Joiner(run -> zip.line(line(run)));
@@ -124,9 +127,9 @@ record TableExportQueries(Databases databases, OrganisationId organisation, Expo
                     rest.get().andIf(table.equals("rm_run"), "status <> ''"),
                     PAGE_ROWS_MAX);
             // a plain read loses no race, so it is not repeated
-            rest = databases.of(
+            rest = databases.inTransaction(
                     organisation,
-                    session -> page.stream(session, row -> {
+                    () -> page.stream(session, row -> {
                         if (table.equals("rm_run")) {
                             RunRepository.runsOf(row).forEach(runs::add);
                         } else {
@@ -152,7 +155,7 @@ record TableExportQueries(Databases databases, OrganisationId organisation, Expo
     private void writeControl(String table, String query) throws IOException {
         zip.file("tables/" + table + ".jsonl");
         databases
-                .control(session -> Sql.of(query, organisation.value()).list(session, TableExportQueries::json))
+                .inControlTransaction(() -> Sql.of(query, organisation.value()).list(session, TableExportQueries::json))
                 .forEach(zip::line);
     }
 
@@ -195,5 +198,20 @@ record TableExportQueries(Databases databases, OrganisationId organisation, Expo
             }
         }
         return json.build();
+    }
+
+    /** Holds what each {@link TableExportQueries} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final Session session;
+
+        @Inject
+        Factory(Session session) {
+            this.session = session;
+        }
+
+        TableExportQueries create(Databases databases, OrganisationId organisation, ExportZip zip) {
+            return new TableExportQueries(session, databases, organisation, zip);
+        }
     }
 }

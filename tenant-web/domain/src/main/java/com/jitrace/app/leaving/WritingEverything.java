@@ -1,8 +1,10 @@
 package com.jitrace.app.leaving;
 
-import com.jitrace.app.goods.adoption.AdoptedSerials;
+import com.jitrace.app.goods.adoption.AdoptionQueries;
 import com.jitrace.app.goods.code.WritingCodeExport;
+import com.jitrace.app.goods.media.MediaCleanupRepository;
 import com.jitrace.app.goods.media.MediaFile;
+import com.jitrace.app.goods.media.PictureRepository;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
@@ -10,7 +12,7 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.SecretResult;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,15 +32,37 @@ class WritingEverything implements JobHandler {
     private final WritingCodeExport codes;
     private final ProductFiles media;
     private final ExportedSite site;
+    private final AdoptionQueries adoptionQueries;
+    private final MediaCleanupRepository mediaCleanupRepository;
+    private final PictureRepository pictureRepository;
+    private final ExportQueries exportQueries;
+    private final TableExportQueries.Factory tableExportQueriesFactory;
+    private final ItemHistoryQueries itemHistoryQueries;
 
     @Inject
     WritingEverything(
-            Databases databases, ChainGateway chain, WritingCodeExport codes, ProductFiles media, ExportedSite site) {
+            Databases databases,
+            ChainGateway chain,
+            WritingCodeExport codes,
+            ProductFiles media,
+            ExportedSite site,
+            AdoptionQueries adoptionQueries,
+            MediaCleanupRepository mediaCleanupRepository,
+            PictureRepository pictureRepository,
+            ExportQueries exportQueries,
+            TableExportQueries.Factory tableExportQueriesFactory,
+            ItemHistoryQueries itemHistoryQueries) {
         this.site = site;
         this.databases = databases;
         this.chain = chain;
         this.codes = codes;
         this.media = media;
+        this.adoptionQueries = adoptionQueries;
+        this.mediaCleanupRepository = mediaCleanupRepository;
+        this.pictureRepository = pictureRepository;
+        this.exportQueries = exportQueries;
+        this.tableExportQueriesFactory = tableExportQueriesFactory;
+        this.itemHistoryQueries = itemHistoryQueries;
     }
 
     @Override
@@ -50,12 +74,11 @@ class WritingEverything implements JobHandler {
     public JobResult run(JobRun run) throws IOException, InterruptedException {
         OrganisationId own = run.organisation();
         List<String> batches = run.parameters().whole("codes") == 1
-                ? databases.of(
-                        own,
-                        Sql.of("SELECT c.ref FROM code_batch c JOIN rm_batch b ON b.ref = c.ref ORDER BY c.ref")::texts)
+                ? databases.inTransaction(own, () -> exportQueries.certifiedBatches())
                 : List.of();
-        long siteCodes =
-                run.parameters().optionalWhole("site").isPresent() ? databases.of(own, ExportedSite.CODES::number) : 0;
+        long siteCodes = run.parameters().optionalWhole("site").isPresent()
+                ? databases.inTransaction(own, () -> exportQueries.countCodes())
+                : 0;
         if (siteCodes > ExportedSite.CODES_MAX) {
             return new JobResult.NotDone("leaving.SITE_TOO_LARGE", "");
         }
@@ -63,13 +86,13 @@ class WritingEverything implements JobHandler {
         ExportZip zip = new ExportZip(
                 run, result.open(), siteCodes + TableExportQueries.NAMES.size() + batches.size() + FURTHER_STEPS);
         try (zip) {
-            TableExportQueries tables = new TableExportQueries(databases, own, zip);
+            TableExportQueries tables = tableExportQueriesFactory.create(databases, own, zip);
             tables.writeAccounts();
             for (String table : TableExportQueries.NAMES) {
                 tables.write(table);
                 zip.stepDone();
             }
-            Set<String> adopted = databases.read(own, AdoptedSerials::batches);
+            Set<String> adopted = databases.readOnly(own, adoptionQueries::batches);
             for (String ref : batches) {
                 if (adopted.contains(ref)) {
                     codes.writeSerials(run, ref, zip.file("serials/" + ref + ".txt"), zip::alive);
@@ -83,25 +106,22 @@ class WritingEverything implements JobHandler {
             }
             writeFiles(own, zip, siteCodes > 0);
             zip.stepDone();
-            new ExportedProofs(databases, chain, own, zip).write();
+            new ExportedProofs(databases, chain, own, zip).write(exportQueries, itemHistoryQueries);
         }
         return new JobResult.Finished(
                 Optional.of(result.written("jitrace-export.zip", "application/zip", zip.files())), "");
     }
 
     private void writeFiles(OrganisationId own, ExportZip zip, boolean withSite) throws IOException {
-        for (String hash : databases.of(own, Sql.of("SELECT hash FROM picture")::texts)) {
-            for (byte[] picture : databases.of(
-                    own,
-                    session -> Sql.of("SELECT content FROM picture WHERE hash = ?", hash)
-                            .list(session, row -> row.getBytes(1)))) {
+        for (String hash : databases.inTransaction(own, () -> pictureRepository.hashes())) {
+            for (byte[] picture : databases.inTransaction(own, () -> pictureRepository.content(hash))) {
                 zip.file("files/" + hash + ".jpg").write(picture);
                 if (withSite) {
                     zip.file("site/static/" + hash + ".jpg").write(picture);
                 }
             }
         }
-        for (String hash : databases.of(own, Sql.of("SELECT hash FROM media_file")::texts)) {
+        for (String hash : databases.inTransaction(own, () -> mediaCleanupRepository.hashes())) {
             Optional<MediaFile> file = media.find(own, hash);
             if (file.isPresent()) {
                 media.content(own, file.get())

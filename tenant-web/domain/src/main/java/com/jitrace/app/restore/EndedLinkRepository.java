@@ -4,15 +4,34 @@ import com.jitrace.app.goods.transport.TransportRepository;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.passport.author.PassportPermit;
+import com.jitrace.app.passport.author.PassportPermitRepository;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
 /** Ends sessions and all links that open something, because they may have been used or withdrawn after the backup. */
-final class EndedLinkRepository {
-    private EndedLinkRepository() {}
+@Dependent
+class EndedLinkRepository {
 
-    static void inControlDatabase(Session control, OrganisationId organisation, long now) {
+    private final Session session;
+    private final TransportRepository transportRepository;
+    private final PartnershipRepository partnershipRepository;
+    private final PassportPermitRepository passportPermitRepository;
+
+    @Inject
+    EndedLinkRepository(
+            Session session,
+            TransportRepository transportRepository,
+            PartnershipRepository partnershipRepository,
+            PassportPermitRepository passportPermitRepository) {
+        this.session = session;
+        this.transportRepository = transportRepository;
+        this.partnershipRepository = partnershipRepository;
+        this.passportPermitRepository = passportPermitRepository;
+    }
+
+    void inControlDatabase(OrganisationId organisation, long now) {
         String id = organisation.value();
         Sql ofPeople = Sql.of("account_id IN (SELECT id FROM account WHERE organisation_id = ?)", id);
         List.of(
@@ -27,14 +46,14 @@ final class EndedLinkRepository {
                                 Sql.containing("\"organisation\":\"" + id)),
                         Sql.of("DELETE FROM kept_session WHERE ?", ofPeople),
                         Sql.of("DELETE FROM provider_grant WHERE ?", ofPeople))
-                .forEach(change -> change.execute(control));
+                .forEach(change -> change.execute(session));
     }
 
-    static void inOwnDatabase(Session session, long now) {
-        new TransportRepository(session).endAllLinks();
-        PassportPermit.delete(session, Sql.of("TRUE"));
-        PartnershipRepository partners = new PartnershipRepository(session);
-        partners.setReadsCodes(partners.codeReaders(), false);
+    void inOwnDatabase(long now) {
+        transportRepository.endAllLinks();
+        passportPermitRepository.delete(Sql.of("TRUE"));
+
+        partnershipRepository.setReadsCodes(partnershipRepository.codeReaders(), false);
         List.of(
                         Sql.of("UPDATE code_link SET used_at = ? WHERE used_at = 0", now),
                         Sql.of("DELETE FROM workshop"),

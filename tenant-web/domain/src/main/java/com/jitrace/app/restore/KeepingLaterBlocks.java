@@ -41,6 +41,7 @@ class KeepingLaterBlocks {
     private final Organisations organisations;
     private final RecoveringProducts products;
     private final IssuingCodes issuing;
+    private final CertifiedDecisionQueries certifiedDecisionQueries;
 
     @Inject
     KeepingLaterBlocks(
@@ -49,13 +50,15 @@ class KeepingLaterBlocks {
             Projector projector,
             Organisations organisations,
             RecoveringProducts products,
-            IssuingCodes issuing) {
+            IssuingCodes issuing,
+            CertifiedDecisionQueries certifiedDecisionQueries) {
         this.databases = databases;
         this.chain = chain;
         this.projector = projector;
         this.organisations = organisations;
         this.products = products;
         this.issuing = issuing;
+        this.certifiedDecisionQueries = certifiedDecisionQueries;
     }
 
     /** A node that has joined its network again fetches the blocks first. */
@@ -132,12 +135,12 @@ class KeepingLaterBlocks {
 
         private void finishDecisions(OrganisationId organisation, Certified certified) {
             List<OpenDecision> before = open.computeIfAbsent(
-                    organisation, first -> databases.read(first, session -> new CertifiedDecisionQueries(session).open()));
+                    organisation, first -> databases.readOnly(first, () -> certifiedDecisionQueries.open()));
             if (!before.isEmpty()) {
                 open.put(
                         organisation,
-                        databases.of(
-                                organisation, session -> new CertifiedDecisionQueries(session).finish(before, certified)));
+                        databases.inTransaction(
+                                organisation, () -> certifiedDecisionQueries.finish(before, certified)));
             }
         }
     }

@@ -15,17 +15,19 @@ public class LostLots {
     public static final int RANGES_MAX = 1_000;
 
     private final UnitOfWork unitOfWork;
+    private final UnnamedLotQueries unnamedLotQueries;
 
     @Inject
-    LostLots(UnitOfWork unitOfWork) {
+    LostLots(UnitOfWork unitOfWork, UnnamedLotQueries unnamedLotQueries) {
         this.unitOfWork = unitOfWork;
+        this.unnamedLotQueries = unnamedLotQueries;
     }
 
     public boolean anyToName() {
-        return unitOfWork.inOwnDatabase(session -> new UnnamedLotQueries(session).anyToName());
+        return unitOfWork.inTransaction(() -> unnamedLotQueries.anyToName());
     }
 
     public List<UnnamedLotQueries.Range> ranges() {
-        return unitOfWork.inOwnDatabase(session -> new UnnamedLotQueries(session).ranges(RANGES_MAX));
+        return unitOfWork.inTransaction(() -> unnamedLotQueries.ranges(RANGES_MAX));
     }
 }

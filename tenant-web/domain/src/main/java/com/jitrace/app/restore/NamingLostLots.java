@@ -34,19 +34,26 @@ public class NamingLostLots {
     private final LotRepository lotRepository;
     private final DatingLots dating;
     private final RecordingMovements movements;
+    private final UnnamedLotQueries unnamedLotQueries;
 
     @Inject
-    NamingLostLots(UnitOfWork unitOfWork, LotRepository lotRepository, DatingLots dating, RecordingMovements movements) {
+    NamingLostLots(
+            UnitOfWork unitOfWork,
+            LotRepository lotRepository,
+            DatingLots dating,
+            RecordingMovements movements,
+            UnnamedLotQueries unnamedLotQueries) {
         this.unitOfWork = unitOfWork;
         this.lotRepository = lotRepository;
         this.dating = dating;
         this.movements = movements;
+        this.unnamedLotQueries = unnamedLotQueries;
     }
 
     /** Returns the faults. The expiry is stored first, so a failure leaves no item without it, and the call can be repeated for the rest. */
     public List<FieldFault> name(String lostLotId, Form form) {
         List<UnnamedLotQueries.Range> ranges =
-                unitOfWork.inOwnDatabase(session -> new UnnamedLotQueries(session).rangesToName(lostLotId));
+                unitOfWork.inTransaction(() -> unnamedLotQueries.rangesToName(lostLotId));
         if (ranges.isEmpty()) {
             return List.of(FieldFault.of("", "restore.lot-done"));
         }
@@ -64,7 +71,8 @@ public class NamingLostLots {
 
     /** A forgotten expiry would turn expired items green, and a wrong label must not change the expiry of another lot. */
     private Optional<FieldFault> expiryFault(String product, Form form) {
-        Optional<LocalDate> known = unitOfWork.inOwnDatabase(session -> lotRepository.find(session, product, form.label())
+        Optional<LocalDate> known = unitOfWork.inTransaction(() -> lotRepository
+                .find(product, form.label())
                 .flatMap(lot -> lot.days().expires()));
         String typed = form.expires().strip();
         if (known.isPresent()) {

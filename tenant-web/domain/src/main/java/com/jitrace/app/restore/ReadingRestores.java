@@ -1,6 +1,5 @@
 package com.jitrace.app.restore;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,33 +20,23 @@ public class ReadingRestores {
     public record Restore(long restoredAt, long backupAt, boolean compared, boolean adopted, boolean reviewed) {}
 
     private final UnitOfWork unitOfWork;
+    private final RestoreRepository restoreRepository;
 
     @Inject
-    ReadingRestores(UnitOfWork unitOfWork) {
+    ReadingRestores(UnitOfWork unitOfWork, RestoreRepository restoreRepository) {
         this.unitOfWork = unitOfWork;
+        this.restoreRepository = restoreRepository;
     }
 
     /** Those that the user's organisation has not reviewed, newest first; without any, the last one. */
     public List<Restore> current() {
-        return unitOfWork.readDatabaseOf(
-                unitOfWork.user().organisation(),
-                session -> Sql.of(
-                                "SELECT restored_at, backup_at, compared, reviewed_at, adopted FROM restore_review WHERE reviewed_at = 0 OR restored_at = (SELECT MAX(restored_at) FROM restore_review) ORDER BY restored_at DESC")
-                        .list(
-                                session,
-                                row -> new Restore(
-                                        row.getLong(1),
-                                        row.getLong(2),
-                                        row.getBoolean(3),
-                                        row.getBoolean(5),
-                                        row.getLong(4) > 0)));
+        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> restoreRepository.currentRestores());
     }
 
     /** For visitors, because a suspended person gets the same answer as a wrong password. */
     public boolean wasRecent() {
-        return unitOfWork.inControlDatabase(Sql.of(
-                        "SELECT COUNT(*) FROM last_restore WHERE restored_at > ?",
-                        unitOfWork.now() - ANNOUNCED_FOR.toMillis())::number)
+        return unitOfWork.inControlDatabase(
+                        () -> restoreRepository.countRestoresSince(unitOfWork.now() - ANNOUNCED_FOR.toMillis()))
                 > 0;
     }
 }

@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.text.Minute;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -15,7 +14,6 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.hibernate.Session;
 
 /** Writes a restore into an organisation's own database: review, security log, event, and what a newer chain had. */
 @ApplicationScoped
@@ -24,39 +22,29 @@ class RecordingRestores {
     private final SecurityLog log;
     private final Events events;
     private final TakingInLostEntries lostEntries;
+    private final RestoreRepository restoreRepository;
 
     @Inject
-    RecordingRestores(SecurityLog log, Events events, TakingInLostEntries lostEntries) {
+    RecordingRestores(
+            SecurityLog log, Events events, TakingInLostEntries lostEntries, RestoreRepository restoreRepository) {
         this.log = log;
         this.events = events;
         this.lostEntries = lostEntries;
+        this.restoreRepository = restoreRepository;
     }
 
     /** False if an interrupted start or another web node has written it. */
-    boolean record(
-            Session session,
-            OrganisationId organisation,
-            PendingRestore restore,
-            Map<String, String> owners,
-            RestoreGap gap) {
-        if (Sql.of("SELECT COUNT(*) FROM restore_review WHERE restored_at = ? FOR UPDATE", restore.restoredAt())
-                        .number(session)
-                > 0) {
+    boolean record(OrganisationId organisation, PendingRestore restore, Map<String, String> owners, RestoreGap gap) {
+        if (restoreRepository.lockReview(restore.restoredAt())) {
             return false;
         }
-        Sql.of(
-                        "INSERT INTO restore_review (restored_at, backup_at, compared, adopted) VALUES (?, ?, ?, ?)",
-                        restore.restoredAt(),
-                        restore.backupAt(),
-                        restore.compared(),
-                        restore.adopted().isPresent())
-                .execute(session);
-        log.recordOfInstallation(session, SecurityEvent.Kind.RESTORED, Minute.of(restore.backupAt()));
-        events.publish(session, new InstallationRestored(restore.backupAt(), restore.restoredAt()));
+        restoreRepository.insertReview(restore);
+        log.recordOfInstallation(SecurityEvent.Kind.RESTORED, Minute.of(restore.backupAt()));
+        events.publish(new InstallationRestored(restore.backupAt(), restore.restoredAt()));
         if (gap.losesEntries()) {
-            events.publish(session, new OwnersRecordsLost(restore.restoredAt()));
+            events.publish(new OwnersRecordsLost(restore.restoredAt()));
         }
-        lostEntries.takeIn(session, organisation, restore, owners, gap);
+        lostEntries.takeIn(organisation, restore, owners, gap);
         return true;
     }
 

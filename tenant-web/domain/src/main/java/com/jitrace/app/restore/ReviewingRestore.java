@@ -9,14 +9,12 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Lets an administrator see what a restore lost, and confirm or end what it suspended. */
 @ApplicationScoped
@@ -28,14 +26,25 @@ public class ReviewingRestore {
     private final SecurityLog log;
     private final ReadingRestores restores;
     private final ManagingKeys keys;
+    private final RestoreQueries restoreQueries;
+    private final RestoreRepository restoreRepository;
 
     @Inject
-    ReviewingRestore(UnitOfWork unitOfWork, Team team, SecurityLog log, ReadingRestores restores, ManagingKeys keys) {
+    ReviewingRestore(
+            UnitOfWork unitOfWork,
+            Team team,
+            SecurityLog log,
+            ReadingRestores restores,
+            ManagingKeys keys,
+            RestoreQueries restoreQueries,
+            RestoreRepository restoreRepository) {
         this.unitOfWork = unitOfWork;
         this.team = team;
         this.log = log;
         this.restores = restores;
         this.keys = keys;
+        this.restoreQueries = restoreQueries;
+        this.restoreRepository = restoreRepository;
     }
 
     /** Refused repetitions first. */
@@ -44,14 +53,14 @@ public class ReviewingRestore {
         List<ReadingRestores.Restore> current = restores.current();
         return current.isEmpty()
                 ? List.of()
-                : unitOfWork.inOwnDatabase(
-                        session -> LostRecord.since(session, current.getLast().restoredAt(), LOST_ROWS_MAX));
+                : unitOfWork.inTransaction(
+                        () -> restoreRepository.lostSince(current.getLast().restoredAt(), LOST_ROWS_MAX));
     }
 
     public List<SuspendedAccess> suspended() {
         OrganisationId own = team.leader().organisation();
         return Stream.of(AccessKind.values())
-                .flatMap(kind -> inDatabaseOf(kind, session -> kind.list(session, own)).stream())
+                .flatMap(kind -> inDatabaseOf(kind, () -> restoreQueries.suspendedAccess(kind, own)).stream())
                 .toList();
     }
 
@@ -68,8 +77,8 @@ public class ReviewingRestore {
         Caller.requireRecentFactor();
         SignedIn admin = unitOfWork.user();
         for (SuspendedAccess one : chosen) {
-            inDatabaseOf(one.kind(), session -> {
-                one.kind().confirm(session, admin.organisation(), one.id());
+            inDatabaseOf(one.kind(), () -> {
+                restoreQueries.confirm(one.kind(), admin.organisation(), one.id());
                 return true;
             });
             log.record(admin, SecurityEvent.Kind.RESTORE_CONFIRMED, one.name());
@@ -87,8 +96,8 @@ public class ReviewingRestore {
                     || (one.kind() == AccessKind.KEY && !keys.revokeAny(id))) {
                 return false;
             }
-            inDatabaseOf(one.kind(), session -> {
-                one.kind().end(session, admin.organisation(), one.id());
+            inDatabaseOf(one.kind(), () -> {
+                restoreQueries.end(one.kind(), admin.organisation(), one.id());
                 return true;
             });
             log.record(admin, SecurityEvent.Kind.RESTORE_ENDED, one.name());
@@ -101,13 +110,10 @@ public class ReviewingRestore {
         if (!suspended().isEmpty()) {
             return false;
         }
-        return unitOfWork.inOwnDatabase(session -> {
-            if (Sql.of("SELECT COUNT(*) FROM restore_review WHERE reviewed_at = 0 FOR UPDATE")
-                            .number(session)
-                    > 0) {
-                Sql.of("UPDATE restore_review SET reviewed_at = ? WHERE reviewed_at = 0", unitOfWork.now())
-                        .execute(session);
-                log.record(session, unitOfWork.user(), SecurityEvent.Kind.RESTORE_REVIEWED, "");
+        return unitOfWork.inTransaction(() -> {
+            if (restoreRepository.lockOpenReviews()) {
+                restoreRepository.closeReviews(unitOfWork.now());
+                log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.RESTORE_REVIEWED, "");
             }
             return true;
         });
@@ -117,7 +123,7 @@ public class ReviewingRestore {
         return suspended().stream().filter(one -> one.id().equals(id)).toList();
     }
 
-    private <T> T inDatabaseOf(AccessKind kind, Function<Session, T> work) {
-        return kind.isInControlDatabase() ? unitOfWork.inControlDatabase(work) : unitOfWork.inOwnDatabase(work);
+    private <T> T inDatabaseOf(AccessKind kind, Supplier<T> work) {
+        return kind.isInControlDatabase() ? unitOfWork.inControlDatabase(work) : unitOfWork.inTransaction(work);
     }
 }

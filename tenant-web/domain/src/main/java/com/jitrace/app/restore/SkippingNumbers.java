@@ -26,20 +26,26 @@ class SkippingNumbers {
     private final Provisioning provisioning;
     private final DomainEventRepository domainEventRepository;
     private final Databases databases;
+    private final RouteRepository routeRepository;
 
     @Inject
-    SkippingNumbers(Provisioning provisioning, DomainEventRepository domainEventRepository, Databases databases) {
+    SkippingNumbers(
+            Provisioning provisioning,
+            DomainEventRepository domainEventRepository,
+            Databases databases,
+            RouteRepository routeRepository) {
         this.provisioning = provisioning;
         this.domainEventRepository = domainEventRepository;
         this.databases = databases;
+        this.routeRepository = routeRepository;
     }
 
     void skip(OrganisationId organisation, long restoredAt) {
         long next = restoredAt * NUMBERS_PER_MILLI_MAX;
         // comes first, because it migrates the database of an older backup
         domainEventRepository.skipTo(organisation, next);
-        databases.of(organisation, session -> {
-            new RouteRepository(session).skipFileNumbersTo(restoredAt / MILLIS_PER_FILE_MIN);
+        databases.inTransaction(organisation, () -> {
+            routeRepository.skipFileNumbersTo(restoredAt / MILLIS_PER_FILE_MIN);
             return true;
         });
         provisioning.raiseNextIds(

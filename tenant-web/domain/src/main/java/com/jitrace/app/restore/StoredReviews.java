@@ -3,11 +3,9 @@ package com.jitrace.app.restore;
 import com.jitrace.app.consumer.availability.RestoreGap;
 import com.jitrace.app.consumer.availability.RestoreReviews;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import org.hibernate.Session;
 
 /** Tells verdicts which restores their brand has not reviewed. */
 @ApplicationScoped
@@ -15,20 +13,16 @@ class StoredReviews implements RestoreReviews {
     private static final QueryCache.Query<List<Long>> OPEN = new QueryCache.Query<>("restore_review");
 
     private final QueryCache cache;
+    private final RestoreRepository restoreRepository;
 
     @Inject
-    StoredReviews(QueryCache cache) {
+    StoredReviews(QueryCache cache, RestoreRepository restoreRepository) {
         this.cache = cache;
+        this.restoreRepository = restoreRepository;
     }
 
     @Override
-    public boolean isOpen(Session session, RestoreGap gap) {
-        return cache.get(
-                        session,
-                        OPEN,
-                        List.of(),
-                        () -> Sql.of("SELECT restored_at FROM restore_review WHERE reviewed_at = 0")
-                                .list(session, row -> row.getLong(1)))
-                .contains(gap.restoredAt());
+    public boolean isOpen(RestoreGap gap) {
+        return cache.get(OPEN, List.of(), () -> restoreRepository.openReviews()).contains(gap.restoredAt());
     }
 }

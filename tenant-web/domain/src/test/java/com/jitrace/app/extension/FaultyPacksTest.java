@@ -227,9 +227,16 @@ class FaultyPacksTest {
                         ProductAttribute.optional("height", "Height", new ValueType.WholeNumber(0, 9000))
                                 .in(new Unit("MTR", "m")),
                         ProductAttribute.optional("shaded", "Shaded", new ValueType.YesNo())));
-        new PackLabels(new InstalledPacks(List.of(tea), runner, LONG), databases).start((name, work) -> {});
+        new PackLabels(
+                        new InstalledPacks(List.of(tea), runner, LONG),
+                        databases,
+                        TestApplication.running().the(PackLabelRepository.class))
+                .start((name, work) -> {});
 
-        PackLabels without = new PackLabels(new InstalledPacks(List.of(), runner, LONG), databases);
+        PackLabels without = new PackLabels(
+                new InstalledPacks(List.of(), runner, LONG),
+                databases,
+                TestApplication.running().the(PackLabelRepository.class));
         assertThat(without.of(
                         new BrandPacks(List.of(), List.of(), OwnRules.NONE),
                         Map.of("tea.height", "800", "tea.shaded", "yes"),

@@ -92,9 +92,9 @@ class BetweenOrganisationsIT {
 
         Optional<String> found = APPLICATION
                 .the(Databases.class)
-                .of(
+                .inTransaction(
                         WINE.brand().id(),
-                        session -> APPLICATION.the(UnitLabelRepository.class).unit(session, sscc));
+                        () -> APPLICATION.the(UnitLabelRepository.class).unit(sscc));
         assertThat(found).contains(own.unit().orElseThrow().id());
     }
 

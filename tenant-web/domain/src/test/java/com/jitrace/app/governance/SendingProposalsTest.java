@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -65,6 +66,8 @@ class SendingProposalsTest {
                 APPLICATION.the(Outbox.class),
                 APPLICATION.the(Keyring.class),
                 APPLICATION.the(ProposalExecution.class),
-                APPLICATION.the(ProposalReader.class));
+                APPLICATION.the(ProposalReader.class),
+                APPLICATION.the(ProposalRepository.class),
+                APPLICATION.the(KeyRepository.class));
     }
 }

@@ -84,8 +84,8 @@ public final class TestOrganisation {
         TestOrganisation partner = new TestOrganisation(application, organisation);
         for (TestOrganisation brand : brands) {
             List<String> party = List.of(partner.party(brand));
-            application.the(Databases.class).of(brand.id, session -> {
-                new PartnershipRepository(session).setReadsCodes(party, true);
+            application.the(Databases.class).inTransaction(brand.id, () -> {
+                TestApplication.running().the(PartnershipRepository.class).setReadsCodes(party, true);
                 return true;
             });
         }

@@ -72,7 +72,10 @@ public record TestTroubles(TestChannel channel) {
                                         kind.name())
                                 .list(session, row -> row.getLong(1))
                                 .stream()
-                                .map(id -> new AlertRepository(session).find(id).orElseThrow())
+                                .map(id -> APPLICATION
+                                        .the(AlertRepository.class)
+                                        .find(id)
+                                        .orElseThrow())
                                 .toList());
     }
 

@@ -39,7 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.hibernate.Session;
+import java.util.function.Supplier;
 
 /** A manufacturer, its supplier, and the codes that the supplier drew for seals of 2.45 to 2.55 mm. */
 public final class TestWorks {
@@ -100,8 +100,8 @@ public final class TestWorks {
         return supplier.as(Role.SUPPLIER, () -> work.apply(application.the(useCase)));
     }
 
-    public <T> T read(Function<Session, T> work) {
-        return application.the(Databases.class).of(maker.id(), work);
+    public <T> T read(Supplier<T> work) {
+        return application.the(Databases.class).inTransaction(maker.id(), work);
     }
 
     public List<String> codes(String batch, int count) {

@@ -24,12 +24,14 @@ import com.jitrace.app.outbound.OutboundPolicy;
 import com.jitrace.app.restore.BackupState;
 import com.jitrace.app.start.demo.DemoPlace;
 import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.chainstatus.FirstRulesRepository;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.wiring.SeedFile;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedExecutorService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,6 +54,9 @@ public class Provided {
 
     @Resource
     private ManagedExecutorService threads;
+
+    @Inject
+    private FirstRulesRepository firstRulesRepository;
 
     @SuppressWarnings("NullAway.Init")
     Provided() {
@@ -223,7 +228,7 @@ public class Provided {
         return settings.rules()
                 .orElseGet(() -> settings.demo()
                         ? ChainRules.NEWEST
-                        : databases.control(control -> ChainRules.stored(control, chain.rulesOfPeers())));
+                        : databases.inControlTransaction(() -> firstRulesRepository.stored(chain.rulesOfPeers())));
     }
 
     @Produces

@@ -3,7 +3,6 @@ package com.jitrace.app.start;
 import com.jitrace.app.organisation.key.CheckingKeys;
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.CatchingUp;
 import com.jitrace.app.web.monitoring.HealthAnswers;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -30,6 +29,7 @@ public class Ready implements HealthCheck {
     private final Started started;
     private final Databases databases;
     private final DatabaseDeadline.Limit limit;
+    private final StartQueries startQueries;
 
     @Inject
     Ready(
@@ -38,13 +38,15 @@ public class Ready implements HealthCheck {
             CatchingUp catching,
             Started started,
             Databases databases,
-            DatabaseDeadline.Limit limit) {
+            DatabaseDeadline.Limit limit,
+            StartQueries startQueries) {
         this.limit = limit;
         this.databases = databases;
         this.keys = keys;
         this.chain = chain;
         this.catching = catching;
         this.started = started;
+        this.startQueries = startQueries;
     }
 
     @Override
@@ -104,7 +106,7 @@ public class Ready implements HealthCheck {
 
     private String database() {
         try {
-            databases.readControl(Sql.of("SELECT 1")::number);
+            databases.readOnlyControl(() -> startQueries.ping());
             return "ok";
         } catch (RuntimeException e) {
             return "does not answer: " + e.getClass().getSimpleName();

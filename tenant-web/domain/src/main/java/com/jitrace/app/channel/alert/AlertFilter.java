@@ -1,6 +1,5 @@
 package com.jitrace.app.channel.alert;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,28 +33,5 @@ public record AlertFilter(
         Order(String columns) {
             this.columns = columns;
         }
-    }
-
-    Sql condition(String account) {
-        String anywhere = Sql.containing(text);
-        return Sql.of(open ? "a.closed_as = 0" : "a.closed_as > 0")
-                .andIf(kind.isPresent(), "a.kind = ?", kind.map(AlertKind::name).orElse(""))
-                .andIf(!partner.isEmpty(), "a.partner = ?", Sql.ascii(partner))
-                .andIf(assignee != Assignee.ANYONE, "a.assignee = ?", assignee == Assignee.ME ? account : "")
-                .andIf(
-                        !text.isEmpty(),
-                        "a.product_id IN (SELECT id FROM product WHERE name LIKE ?) OR a.partner IN (SELECT party_id FROM partner WHERE CONCAT(name, ' ', number) LIKE ?)"
-                                + " OR a.kind IN ('TEST_PURCHASE', 'SHOP_VISIT') AND SUBSTRING(a.subject, 34) COLLATE utf8mb4_unicode_ci LIKE ?"
-                                + " OR a.lot COLLATE utf8mb4_unicode_ci LIKE ? OR a.ref = ? OR CONCAT(a.ref, '/', a.item_index) = ?",
-                        anywhere,
-                        anywhere,
-                        anywhere,
-                        anywhere,
-                        Sql.ascii(text),
-                        Sql.ascii(text));
-    }
-
-    Sql orderBy() {
-        return Sql.of("ORDER BY " + order.columns);
     }
 }

@@ -6,10 +6,10 @@ import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.notification.AlertRoute;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.Notification;
+import com.jitrace.app.organisation.notification.NotificationRepository;
 import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Notifies a brand's people of strong alerts, on their overview and by mail as each has chosen, and of medium ones in the daily mail. */
 @ApplicationScoped
@@ -34,12 +33,21 @@ class AlertNotifications implements Subscriber {
     private final Databases databases;
     private final Notifying notifying;
     private final Clock clock;
+    private final AlertRepository alertRepository;
+    private final NotificationRepository notificationRepository;
 
     @Inject
-    AlertNotifications(Databases databases, Notifying notifying, Clock clock) {
+    AlertNotifications(
+            Databases databases,
+            Notifying notifying,
+            Clock clock,
+            AlertRepository alertRepository,
+            NotificationRepository notificationRepository) {
         this.databases = databases;
         this.notifying = notifying;
         this.clock = clock;
+        this.alertRepository = alertRepository;
+        this.notificationRepository = notificationRepository;
     }
 
     @Override
@@ -66,19 +74,17 @@ class AlertNotifications implements Subscriber {
     }
 
     private Optional<NewNotification> news(OrganisationId brand, AlertRaised raised, String kind, int perHourMax) {
-        return databases.of(
+        return databases.inTransaction(
                 brand,
-                session -> new AlertRepository(session)
+                () -> alertRepository
                         .find(raised.alert())
-                        .filter(alert -> alert.isOpen() && hasRoom(session, kind, perHourMax))
+                        .filter(alert -> alert.isOpen() && hasRoom(kind, perHourMax))
                         .map(alert -> news(kind, alert)));
     }
 
-    private boolean hasRoom(Session session, String kind, int perHourMax) {
+    private boolean hasRoom(String kind, int perHourMax) {
         long since = clock.millis() - Duration.ofHours(1).toMillis();
-        return Sql.of("SELECT COUNT(DISTINCT source) FROM notice WHERE kind = ? AND told_at > ?", kind, since)
-                        .number(session)
-                < perHourMax;
+        return notificationRepository.countSources(kind, since) < perHourMax;
     }
 
     private static NewNotification news(String kind, Alert alert) {

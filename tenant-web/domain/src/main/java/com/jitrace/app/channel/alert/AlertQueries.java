@@ -12,11 +12,13 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.hibernate.Session;
 
 /** Shows a brand its alerts. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
 public class AlertQueries {
+
     public static final int ROWS_MAX = 200;
 
     /**
@@ -29,10 +31,14 @@ public class AlertQueries {
     public record AlertedPartner(String party, String name) {}
 
     private final UnitOfWork unitOfWork;
+    private final Session session;
+    private final AlertRepository alertRepository;
 
     @Inject
-    AlertQueries(UnitOfWork unitOfWork) {
+    AlertQueries(UnitOfWork unitOfWork, Session session, AlertRepository alertRepository) {
         this.unitOfWork = unitOfWork;
+        this.session = session;
+        this.alertRepository = alertRepository;
     }
 
     public ListRows<Alert> page(AlertFilter filter, ListQuery query) {
@@ -40,31 +46,31 @@ public class AlertQueries {
                         "a.id",
                         Sql.of(
                                 "alert a WHERE ?",
-                                filter.condition(unitOfWork.user().accountId())),
+                                AlertFactQueries.condition(
+                                        filter, unitOfWork.user().accountId())),
                         filter.order().columns)
                 .sortable("what", "a.kind")
                 .sortable("product", "(SELECT name FROM product WHERE id = a.product_id)")
                 .sortable("signs", "a.strength")
                 .sortable("changed", "a.changed_at");
         return unitOfWork
-                .inOwnDatabase(session -> list.keys(session, query))
-                .load(ids ->
-                        unitOfWork.inOwnDatabase(session -> new AlertRepository(session).where(SqlList.inOrder("a.id", ids))));
+                .inTransaction(() -> list.keys(session, query))
+                .load(ids -> unitOfWork.inTransaction(() -> alertRepository.where(SqlList.inOrder("a.id", ids))));
     }
 
     /** At most {@value #ROWS_MAX} alerts, after the first {@code offset}. */
     public List<Alert> list(AlertFilter filter, int offset, int rows) {
-        Sql condition = filter.condition(unitOfWork.user().accountId());
-        Sql query = Sql.of("? ? LIMIT ? OFFSET ?", condition, filter.orderBy(), Math.min(rows, ROWS_MAX), offset);
-        return unitOfWork.inOwnDatabase(session -> new AlertRepository(session).where(query));
+        Sql condition = AlertFactQueries.condition(filter, unitOfWork.user().accountId());
+        Sql query = Sql.of("? ? LIMIT ? OFFSET ?", condition, orderBy(filter), Math.min(rows, ROWS_MAX), offset);
+        return unitOfWork.inTransaction(() -> alertRepository.where(query));
     }
 
     public Optional<Alert> find(long id) {
-        return unitOfWork.inOwnDatabase(session -> new AlertRepository(session).find(id));
+        return unitOfWork.inTransaction(() -> alertRepository.find(id));
     }
 
     public OpenAlerts read() {
-        return unitOfWork.inOwnDatabase(session -> {
+        return unitOfWork.inTransaction(() -> {
             Map<String, Long> byStrength = Sql.of(
                             "SELECT strength, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY strength")
                     .sums(session);
@@ -75,8 +81,12 @@ public class AlertQueries {
 
     /** The partners that any alert names, by name. */
     public List<AlertedPartner> all() {
-        return unitOfWork.inOwnDatabase(session -> Sql.of(
+        return unitOfWork.inTransaction(() -> Sql.of(
                         "SELECT party_id, name FROM partner WHERE party_id IN (SELECT partner FROM alert) ORDER BY name")
                 .list(session, row -> new AlertedPartner(row.getString(1), row.getString(2))));
+    }
+
+    static Sql orderBy(AlertFilter filter) {
+        return Sql.of("ORDER BY " + filter.order().columns);
     }
 }

@@ -1,23 +1,35 @@
 package com.jitrace.app.channel.alert;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** A brand's stored alerts, in the caller's transaction on its database. */
-public record AlertRepository(Session session) {
+@Dependent
+public class AlertRepository {
+
     /** These hold no secrets, and go whole into the organisation's export. */
     public static final List<String> EXPORTED_TABLES = List.of("alert", "alert_code");
 
     /** For callers that cache what they read here. */
     public static final List<String> TABLES = List.of("alert", "alert_code");
+
+    private final Session session;
+
+    @Inject
+    AlertRepository(Session session) {
+        this.session = session;
+    }
 
     public Optional<Alert> find(long id) {
         return where(Sql.of("a.id = ?", id)).stream().findFirst();
@@ -76,7 +88,7 @@ public record AlertRepository(Session session) {
     public List<Long> matching(AlertFilter filter, String account, long openedUntil, int rowsMax) {
         return Sql.of(
                         "SELECT id FROM alert a WHERE ? AND opened_at <= ? ORDER BY id LIMIT ?",
-                        filter.condition(account),
+                        AlertFactQueries.condition(filter, account),
                         openedUntil,
                         rowsMax)
                 .list(session, row -> row.getLong(1));
@@ -215,5 +227,49 @@ public record AlertRepository(Session session) {
 
     private static List<String> words(String text) {
         return text.isEmpty() ? List.of() : List.of(text.split(" "));
+    }
+
+    /** Times are milliseconds since 1970; the end is not included. */
+    public AlertCounts countsBetween(long start, long end) {
+        return new AlertCounts(
+                Sql.of(
+                                "SELECT partner, COUNT(*) FROM alert WHERE opened_at >= ? AND opened_at < ? GROUP BY partner",
+                                start,
+                                end)
+                        .sums(session),
+                Sql.of(
+                                "SELECT decision, COUNT(*) FROM alert WHERE closed_as > 0 AND changed_at >= ? AND changed_at < ? GROUP BY decision",
+                                start,
+                                end)
+                        .sums(session),
+                Sql.of(
+                                "SELECT COUNT(*) FROM alert WHERE opened_at < ? AND (closed_as = 0 OR changed_at >= ?)",
+                                end,
+                                end)
+                        .number(session));
+    }
+
+    List<String> openSubjects(AlertKind kind) {
+        return Sql.of("SELECT subject FROM alert WHERE kind = ? AND closed_as = 0", kind.name())
+                .texts(session);
+    }
+
+    List<Long> fadedIds(long now, Duration fadedAfter, int endedAtOnceMax) {
+        return Sql.of(
+                        "SELECT id FROM alert WHERE closed_as = 0 AND strength = ? AND changed_at < ? AND kind IN (?) AND assignee = '' LIMIT ?",
+                        Strength.WEAK.rank(),
+                        now - fadedAfter.toMillis(),
+                        List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()),
+                        endedAtOnceMax)
+                .list(session, row -> row.getLong(1));
+    }
+
+    public List<Long> lockOpenOfItem(String ref, int first) {
+        return Sql.of(
+                        "SELECT id FROM alert WHERE ref = ? AND item_index = ? AND closed_as = 0 AND kind IN (?) FOR UPDATE",
+                        ref,
+                        first,
+                        List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name(), AlertKind.TAG.name()))
+                .list(session, row -> row.getLong(1));
     }
 }

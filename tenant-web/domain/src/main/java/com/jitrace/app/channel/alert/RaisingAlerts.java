@@ -2,7 +2,6 @@ package com.jitrace.app.channel.alert;
 
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Turns findings into alerts, in the caller's transaction on the brand's database. The same finding twice changes nothing. */
 @ApplicationScoped
@@ -22,73 +20,57 @@ public class RaisingAlerts {
     private final Databases databases;
     private final Events events;
     private final Clock clock;
+    private final AlertRepository alertRepository;
 
     @Inject
-    RaisingAlerts(Databases databases, Events events, Clock clock) {
+    RaisingAlerts(Databases databases, Events events, Clock clock, AlertRepository alertRepository) {
         this.databases = databases;
         this.events = events;
         this.clock = clock;
+        this.alertRepository = alertRepository;
     }
 
     /** Returns the open alert of the subject; empty when a person has decided on it and the finding says too little more. */
-    public Optional<Alert> raise(Session session, AlertFinding finding) {
-        AlertRepository alerts = new AlertRepository(session);
-        Optional<Alert> before = alerts.latest(finding.kind(), finding.subject());
+    public Optional<Alert> raise(AlertFinding finding) {
+
+        Optional<Alert> before = alertRepository.latest(finding.kind(), finding.subject());
         if (before.isPresent() && !isNews(before.get(), finding)) {
             return before.filter(Alert::isOpen);
         }
-        alerts.store(finding, clock.millis());
-        Alert alert = alerts.latest(finding.kind(), finding.subject()).orElseThrow();
+        alertRepository.store(finding, clock.millis());
+        Alert alert = alertRepository.latest(finding.kind(), finding.subject()).orElseThrow();
         if (before.filter(Alert::isOpen)
                 .map(open -> isStronger(finding, open.finding()))
                 .orElse(true)) {
-            events.publish(
-                    session,
-                    new AlertRaised(
-                            alert.id(),
-                            finding.kind().name(),
-                            finding.strength().name(),
-                            alert.partner()));
+            events.publish(new AlertRaised(
+                    alert.id(), finding.kind().name(), finding.strength().name(), alert.partner()));
         }
         return Optional.of(alert);
     }
 
-    /** The same in the transaction that is open on this thread. */
-    public Optional<Alert> raise(AlertFinding finding) {
-        return raise(databases.currentSession(), finding);
-    }
-
-    /** Like {@link #end(Session, AlertKind, String)}, in the transaction that is open on this thread. */
-    public void end(AlertKind kind, String subject) {
-        end(databases.currentSession(), kind, subject);
-    }
-
     /** Closes the open alert of a subject, because its cause is gone. */
-    public void end(Session session, AlertKind kind, String subject) {
-        AlertRepository alerts = new AlertRepository(session);
-        alerts.latest(kind, subject).ifPresent(alert -> alerts.decide(alert.id(), Alert.ENDED, clock.millis()));
+    public void end(AlertKind kind, String subject) {
+
+        alertRepository
+                .latest(kind, subject)
+                .ifPresent(alert -> alertRepository.decide(alert.id(), Alert.ENDED, clock.millis()));
     }
 
     /** Raises these findings, which are all of their kind that hold now, and ends the other open alerts of the kind. */
-    public void replace(Session session, AlertKind kind, List<AlertFinding> findings) {
+    public void replace(AlertKind kind, List<AlertFinding> findings) {
         Set<String> subjects = findings.stream().map(AlertFinding::subject).collect(Collectors.toSet());
-        findings.forEach(finding -> raise(session, finding));
-        Sql.of("SELECT subject FROM alert WHERE kind = ? AND closed_as = 0", kind.name()).texts(session).stream()
+        findings.forEach(finding -> raise(finding));
+        alertRepository.openSubjects(kind).stream()
                 .filter(subject -> !subjects.contains(subject))
-                .forEach(subject -> end(session, kind, subject));
+                .forEach(subject -> end(kind, subject));
     }
 
     /** Ends the weak alerts about single codes that nobody works on and that have had no check for two months. */
-    public void endFaded(Session session) {
+    public void endFaded() {
         long now = clock.millis();
-        Sql.of(
-                        "SELECT id FROM alert WHERE closed_as = 0 AND strength = ? AND changed_at < ? AND kind IN (?) AND assignee = '' LIMIT ?",
-                        Strength.WEAK.rank(),
-                        now - FADED_AFTER.toMillis(),
-                        List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()),
-                        ENDED_AT_ONCE_MAX)
-                .list(session, row -> row.getLong(1))
-                .forEach(id -> new AlertRepository(session).decide(id, Alert.ENDED, now));
+        alertRepository
+                .fadedIds(now, FADED_AFTER, ENDED_AT_ONCE_MAX)
+                .forEach(id -> alertRepository.decide(id, Alert.ENDED, now));
     }
 
     private boolean isNews(Alert before, AlertFinding finding) {

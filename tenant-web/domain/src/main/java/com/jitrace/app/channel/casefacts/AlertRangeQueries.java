@@ -11,17 +11,25 @@ import com.jitrace.app.goods.transport.TransportRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ForeignReturnQueries;
 import com.jitrace.app.sync.readmodel.StockQueries;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 
 /** Says in SQL which items an alert is about. */
-final class AlertRangeQueries {
+@Dependent
+class AlertRangeQueries {
     private static final String HOLDER = "IF(a.withheld_partner = '', a.partner, a.withheld_partner)";
 
-    private AlertRangeQueries() {}
+    private final ArrivalQueries.Factory arrivalQueriesFactory;
+
+    @Inject
+    AlertRangeQueries(ArrivalQueries.Factory arrivalQueriesFactory) {
+        this.arrivalQueriesFactory = arrivalQueriesFactory;
+    }
 
     /** A query with the columns ref, first_index, last_index, places (as {@link CheckPlace} stores them) and holder. Its rows may overlap. */
-    static Sql of(Alert alert, long now) {
+    Sql of(Alert alert, long now) {
         AlertFinding finding = alert.finding();
         AlertFinding.Goods goods = finding.goods();
         Sql item = Sql.of(
@@ -39,8 +47,11 @@ final class AlertRangeQueries {
             case DIVERSION -> sighted(Concern.OUTSIDE, diverted(alert));
             case SALES_ABROAD -> sighted(Concern.SOLD, ofPartner(alert).andIf(true, "abroad"));
             case LOST_GOODS_CHECKED ->
-                sighted(Concern.LOST, SightingRepository.among(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject()))));
-            case LOST_GOODS_RECORDED -> StockQueries.handledAmong(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject())));
+                sighted(
+                        Concern.LOST,
+                        SightingRepository.among(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject()))));
+            case LOST_GOODS_RECORDED ->
+                StockQueries.handledAmong(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject())));
             case TEST_PURCHASE, SHOP_VISIT -> VisitedItemQueries.of(alert);
             case MISSING_GOODS_CHECKED -> sighted(Concern.MISSING, ofLot(finding));
             case ENDED_PARTNER -> sighted(Concern.ENDED_PARTNER, ofLot(finding));
@@ -66,7 +77,7 @@ final class AlertRangeQueries {
                                 + " WHERE h.addressee = ? AND ? IN ('', h.ref) AND ?",
                         finding.partner(),
                         goods.ref(),
-                        new ArrivalQueries("h", now).isLate());
+                        arrivalQueriesFactory.create("h", now).isLate());
             case CONSUMER_REPORT ->
                 Sql.of(
                         "SELECT p.ref, p.item_index AS first_index, p.item_index AS last_index, GROUP_CONCAT(DISTINCT p.region SEPARATOR ' ') AS places,"

@@ -9,6 +9,8 @@ import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Texts;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +25,15 @@ import org.hibernate.Session;
  *
  * @param now milliseconds since 1970
  */
-public record CaseFactQueries(Session session, Alert alert, long now) {
+public record CaseFactQueries(
+        AlertRangeQueries alertRangeQueries,
+        Factory caseFactQueriesFactory,
+        ItemLineQueries.Factory itemLineQueriesFactory,
+        CityCheckQueries cityCheckQueries,
+        TerritoryQueries territoryQueries,
+        Session session,
+        Alert alert,
+        long now) {
     /** Most stretches of neighbouring items that a case lists. */
     public static final int STRETCHES_MAX = 10_000;
 
@@ -61,29 +71,19 @@ public record CaseFactQueries(Session session, Alert alert, long now) {
                                 CheckPlace.read(row.getString("places")),
                                 row.getString("holder")));
         return new CaseItems(
-                new ItemLineQueries(session, alert.finding().partner(), names(session))
+                itemLineQueriesFactory
+                        .create(alert.finding().partner(), caseFactQueriesFactory.names())
                         .of(stretches.stream().limit(STRETCHES_MAX).toList()),
                 stretches.size() > STRETCHES_MAX);
     }
 
     /** All checks of the alert's items, newest first. */
     public List<DayChecks> checks() {
-        return checks(session, stretches());
+        return checks(cityCheckQueries, session, stretches());
     }
 
-    /** The same for any item. */
-    public static List<DayChecks> checksOf(Session session, String ref, int index) {
-        return checks(
-                session,
-                Sql.of(
-                        "SELECT ref, item_index AS first_index, item_index AS last_index FROM item_check_sum WHERE ref = ? AND item_index = ?",
-                        ref,
-                        index));
-    }
-
-    private static List<DayChecks> checks(Session session, Sql items) {
-        return DayChecks.withCities(
-                        checksByRegion(session, items), new CityCheckQueries(session).byDay(items, CHECK_ROWS_MAX))
+    private static List<DayChecks> checks(CityCheckQueries cityCheckQueries, Session session, Sql items) {
+        return DayChecks.withCities(checksByRegion(session, items), cityCheckQueries.byDay(items, CHECK_ROWS_MAX))
                 .limit(CHECK_ROWS_MAX)
                 .toList();
     }
@@ -133,7 +133,7 @@ public record CaseFactQueries(Session session, Alert alert, long now) {
         if (!goods.isOneItem()) {
             return List.of();
         }
-        Map<String, String> names = names(session);
+        Map<String, String> names = caseFactQueriesFactory.names();
         return Sql.of(
                         "SELECT IF(captured_at > 0, captured_at, block_time), act, author, to_party, region FROM rm_event"
                                 + " WHERE ref = ? AND first_index <= ? AND last_index >= ? ORDER BY leaf_index DESC LIMIT ?",
@@ -157,8 +157,8 @@ public record CaseFactQueries(Session session, Alert alert, long now) {
         if (finding.kind() != AlertKind.DIVERSION && finding.kind() != AlertKind.SALES_ABROAD) {
             return "";
         }
-        Set<String> regions = TerritoryQueries.of(session, finding.partner())
-                .present(finding.goods().productId(), now);
+        Set<String> regions =
+                territoryQueries.of(finding.partner()).present(finding.goods().productId(), now);
         return regions.contains("*")
                 ? text.say("partners.everywhere")
                 : regions.stream()
@@ -168,16 +168,63 @@ public record CaseFactQueries(Session session, Alert alert, long now) {
     }
 
     private Sql stretches() {
-        return AlertRangeQueries.of(alert, now);
+        return alertRangeQueries.of(alert, now);
     }
 
-    /** Of the brand and its partners, by party. */
-    static Map<String, String> names(Session session) {
-        Map<String, String> names = new HashMap<>();
-        Sql.of(
-                        "SELECT party_id, name FROM partner UNION SELECT id, name FROM rm_party WHERE name IS NOT NULL AND id IN (SELECT brand FROM rm_licence)")
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
-                .forEach(party -> names.put(party.getKey(), party.getValue()));
-        return names;
+    /** Holds what each {@link CaseFactQueries} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final AlertRangeQueries alertRangeQueries;
+        private final ItemLineQueries.Factory itemLineQueriesFactory;
+        private final CityCheckQueries cityCheckQueries;
+        private final TerritoryQueries territoryQueries;
+        private final Session session;
+
+        @Inject
+        Factory(
+                AlertRangeQueries alertRangeQueries,
+                ItemLineQueries.Factory itemLineQueriesFactory,
+                CityCheckQueries cityCheckQueries,
+                TerritoryQueries territoryQueries,
+                Session session) {
+            this.alertRangeQueries = alertRangeQueries;
+            this.itemLineQueriesFactory = itemLineQueriesFactory;
+            this.cityCheckQueries = cityCheckQueries;
+            this.territoryQueries = territoryQueries;
+            this.session = session;
+        }
+
+        public CaseFactQueries create(Alert alert, long now) {
+            return new CaseFactQueries(
+                    alertRangeQueries,
+                    this,
+                    itemLineQueriesFactory,
+                    cityCheckQueries,
+                    territoryQueries,
+                    session,
+                    alert,
+                    now);
+        }
+
+        /** The same for any item. */
+        public List<DayChecks> checksOf(String ref, int index) {
+            return checks(
+                    cityCheckQueries,
+                    session,
+                    Sql.of(
+                            "SELECT ref, item_index AS first_index, item_index AS last_index FROM item_check_sum WHERE ref = ? AND item_index = ?",
+                            ref,
+                            index));
+        }
+
+        /** Of the brand and its partners, by party. */
+        Map<String, String> names() {
+            Map<String, String> names = new HashMap<>();
+            Sql.of(
+                            "SELECT party_id, name FROM partner UNION SELECT id, name FROM rm_party WHERE name IS NOT NULL AND id IN (SELECT brand FROM rm_licence)")
+                    .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                    .forEach(party -> names.put(party.getKey(), party.getValue()));
+            return names;
+        }
     }
 }

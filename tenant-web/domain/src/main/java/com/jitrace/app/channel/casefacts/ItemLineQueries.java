@@ -6,6 +6,8 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.RunRepository;
 import com.jitrace.app.text.ItemNumbers;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -18,7 +20,12 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Finds the units and shipments of an alert's items, in the caller's transaction on the brand's database. */
-record ItemLineQueries(Session session, String partner, Map<String, String> names) {
+record ItemLineQueries(
+        DespatchRepository despatchRepository,
+        RunRepository runRepository,
+        Session session,
+        String partner,
+        Map<String, String> names) {
     record Stretch(String ref, int first, int last, List<CheckPlace> places, String holder) {}
 
     private record Packing(String caseNumber, String palletNumber, ItemLine.Shipment shipment) {
@@ -96,7 +103,7 @@ record ItemLineQueries(Session session, String partner, Map<String, String> name
                         holder)
                 .list(session, row -> {
                     Optional<DespatchAdvice> advice =
-                            numbers.computeIfAbsent(row.getString(7), new DespatchRepository(session)::adviceOf);
+                            numbers.computeIfAbsent(row.getString(7), despatchRepository::adviceOf);
                     return packing(
                             row,
                             new ItemLine.Shipment(
@@ -123,18 +130,34 @@ record ItemLineQueries(Session session, String partner, Map<String, String> name
                                 row.getString(1),
                                 new Packing(row.getString(2), row.getString(3), ItemLine.Shipment.NONE)))
                 .forEach(unit -> byUnit.put(unit.getKey(), unit.getValue()));
-        return new RunRepository(session)
-                .unmarkedWhere(packed).stream()
-                        .map(ItemRun::run)
-                        .map(run -> new IndexRanges.Range<>(
-                                run.first(),
-                                run.last(),
-                                byUnit.getOrDefault(run.state().unit(), Packing.NONE)))
-                        .toList();
+        return runRepository.unmarkedWhere(packed).stream()
+                .map(ItemRun::run)
+                .map(run -> new IndexRanges.Range<>(
+                        run.first(), run.last(), byUnit.getOrDefault(run.state().unit(), Packing.NONE)))
+                .toList();
     }
 
     private static IndexRanges.Range<Packing> packing(ResultSet row, ItemLine.Shipment shipment) throws SQLException {
         return new IndexRanges.Range<>(
                 row.getInt(1), row.getInt(2), new Packing(row.getString(3), row.getString(4), shipment));
+    }
+
+    /** Holds what each {@link ItemLineQueries} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final DespatchRepository despatchRepository;
+        private final RunRepository runRepository;
+        private final Session session;
+
+        @Inject
+        Factory(DespatchRepository despatchRepository, RunRepository runRepository, Session session) {
+            this.despatchRepository = despatchRepository;
+            this.runRepository = runRepository;
+            this.session = session;
+        }
+
+        ItemLineQueries create(String partner, Map<String, String> names) {
+            return new ItemLineQueries(despatchRepository, runRepository, session, partner, names);
+        }
     }
 }

@@ -3,17 +3,35 @@ package com.jitrace.app.channel.casefacts;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
 /** The items that a person of the brand bought or scanned at a seller, in the caller's transaction on the brand's database. */
-public record VisitedItemQueries(Session session) {
+@Dependent
+public class VisitedItemQueries {
     /** These hold no secrets, and go whole into the organisation's export. */
     public static final List<String> EXPORTED_TABLES = List.of("case_item");
 
+    private final Session session;
+    private final CaseFactQueries.Factory caseFactQueriesFactory;
+    private final ItemLineQueries.Factory itemLineQueriesFactory;
+
+    @Inject
+    VisitedItemQueries(
+            Session session,
+            CaseFactQueries.Factory caseFactQueriesFactory,
+            ItemLineQueries.Factory itemLineQueriesFactory) {
+        this.session = session;
+        this.caseFactQueriesFactory = caseFactQueriesFactory;
+        this.itemLineQueriesFactory = itemLineQueriesFactory;
+    }
+
     /** How the item came to its holder. */
     public ItemLine line(CheckedItem item) {
-        return new ItemLineQueries(session, "", CaseFactQueries.names(session))
+        return itemLineQueriesFactory
+                .create("", caseFactQueriesFactory.names())
                 .of(List.of(new ItemLineQueries.Stretch(
                         item.ref(),
                         item.index(),

@@ -3,12 +3,14 @@ package com.jitrace.app.channel.casework;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.function.Function;
 import org.hibernate.Session;
 
 /** The timeline of one case, in the caller's transaction on the brand's database. */
-public record CaseLogRepository(Session session, long alert) {
+public record CaseLogRepository(AlertRepository alertRepository, Session session, long alert) {
     /** A case with so many steps takes only its decision and a pending answer. */
     public static final int ENTRIES_MAX = 200;
 
@@ -38,7 +40,7 @@ public record CaseLogRepository(Session session, long alert) {
 
     /** Runs a step on the locked alert, if it exists and has room for it. It must begin the transaction, so that it sees what others have just done. */
     public CaseOutcome step(Function<Alert, CaseOutcome> work) {
-        return new AlertRepository(session)
+        return alertRepository
                 .lock(alert)
                 .map(locked -> Sql.of("SELECT COUNT(*) FROM case_entry WHERE alert_id = ?", alert)
                                         .number(session)
@@ -46,5 +48,22 @@ public record CaseLogRepository(Session session, long alert) {
                         ? work.apply(locked)
                         : CaseOutcome.TOO_MANY_ENTRIES)
                 .orElse(CaseOutcome.NOT_FOUND);
+    }
+
+    /** Holds what each {@link CaseLogRepository} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final AlertRepository alertRepository;
+        private final Session session;
+
+        @Inject
+        Factory(AlertRepository alertRepository, Session session) {
+            this.alertRepository = alertRepository;
+            this.session = session;
+        }
+
+        public CaseLogRepository create(long alert) {
+            return new CaseLogRepository(alertRepository, session, alert);
+        }
     }
 }

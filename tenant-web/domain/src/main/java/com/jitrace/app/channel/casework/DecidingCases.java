@@ -3,16 +3,14 @@ package com.jitrace.app.channel.casework;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertFinding;
-import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
+import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Closes alerts with a decision, and marks codes. Both are entered in the security log. */
 @ApplicationScoped
@@ -33,19 +30,32 @@ public class DecidingCases {
     private final SecurityLog log;
     private final Events events;
     private final ReadingCodeChecks codes;
+    private final AlertRepository alertRepository;
+    private final CaseLogRepository.Factory caseLogRepositoryFactory;
+    private final CheckHistoryRepository checkHistoryRepository;
 
     @Inject
-    DecidingCases(UnitOfWork unitOfWork, SecurityLog log, Events events, ReadingCodeChecks codes) {
+    DecidingCases(
+            UnitOfWork unitOfWork,
+            SecurityLog log,
+            Events events,
+            ReadingCodeChecks codes,
+            AlertRepository alertRepository,
+            CaseLogRepository.Factory caseLogRepositoryFactory,
+            CheckHistoryRepository checkHistoryRepository) {
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.events = events;
         this.codes = codes;
+        this.alertRepository = alertRepository;
+        this.caseLogRepositoryFactory = caseLogRepositoryFactory;
+        this.checkHistoryRepository = checkHistoryRepository;
     }
 
     /** Of two people who decide at once, the second gets {@link CaseOutcome#ALREADY_DECIDED}. */
     public CaseOutcome decide(long id, CaseDecision decision, String words) {
-        return unitOfWork.inOwnDatabase(session -> {
-            Optional<Alert> alert = new AlertRepository(session).lock(id);
+        return unitOfWork.inTransaction(() -> {
+            Optional<Alert> alert = alertRepository.lock(id);
             if (alert.isEmpty()) {
                 return CaseOutcome.NOT_FOUND;
             } else if (!alert.get().isOpen()) {
@@ -55,11 +65,10 @@ public class DecidingCases {
             } else if (!CaseEntry.areWords(words)) {
                 return CaseOutcome.WORDS;
             }
-            close(session, id, decision, words);
+            close(id, decision, words);
             AlertFinding.Goods goods = alert.get().finding().goods();
             decision.mark(alert.get())
-                    .ifPresent(mark ->
-                            mark(session, new ItemNumbers(goods.ref(), goods.index(), goods.index()), mark, words));
+                    .ifPresent(mark -> mark(new ItemNumbers(goods.ref(), goods.index(), goods.index()), mark, words));
             return CaseOutcome.DONE;
         });
     }
@@ -75,8 +84,8 @@ public class DecidingCases {
     /** The same for the alerts of a list as it was shown at this time, in milliseconds since 1970. */
     public Map<CaseOutcome, Long> decideAll(AlertFilter filter, long shownAt, CaseDecision decision, String words) {
         return decideAll(
-                unitOfWork.inOwnDatabase(session ->
-                        new AlertRepository(session).matching(filter, unitOfWork.user().accountId(), shownAt, AT_ONCE_MAX)),
+                unitOfWork.inTransaction(
+                        () -> alertRepository.matching(filter, unitOfWork.user().accountId(), shownAt, AT_ONCE_MAX)),
                 decision,
                 words);
     }
@@ -96,39 +105,35 @@ public class DecidingCases {
             // lifting a mark also resets the score, which must not happen unasked
             return CaseOutcome.DONE;
         }
-        return unitOfWork.inOwnDatabase(session -> {
-            mark(session, code.get().item(), mark, words);
+        return unitOfWork.inTransaction(() -> {
+            mark(code.get().item(), mark, words);
             return CaseOutcome.DONE;
         });
     }
 
-    private void mark(Session session, ItemNumbers item, CodeMark mark, String words) {
+    private void mark(ItemNumbers item, CodeMark mark, String words) {
         if (mark != CodeMark.NONE) {
-            Sql.of(
-                            "SELECT id FROM alert WHERE ref = ? AND item_index = ? AND closed_as = 0 AND kind IN (?) FOR UPDATE",
-                            item.ref(),
-                            item.first(),
-                            List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name(), AlertKind.TAG.name()))
-                    .list(session, row -> row.getLong(1))
-                    .forEach(id -> close(session, id, CaseDecision.valueOf(mark.name()), words));
+            alertRepository
+                    .lockOpenOfItem(item.ref(), item.first())
+                    .forEach(id -> close(id, CaseDecision.valueOf(mark.name()), words));
         }
-        new CheckHistoryRepository(session).mark(item.ref(), item.first(), mark, unitOfWork.now());
-        log.record(
-                session,
+        checkHistoryRepository.mark(item.ref(), item.first(), mark, unitOfWork.now());
+        log.recordInTransaction(
                 unitOfWork.user(),
                 SecurityEvent.Kind.CODE_MARKED,
                 item.ref() + "/" + item.first() + " " + mark + ": " + words.strip());
     }
 
-    private void close(Session session, long id, CaseDecision decision, String words) {
+    private void close(long id, CaseDecision decision, String words) {
         long now = unitOfWork.now();
-        new AlertRepository(session).decide(id, decision.name(), now);
+        alertRepository.decide(id, decision.name(), now);
         if (decision == CaseDecision.CONFIRMED || decision == CaseDecision.COPIED) {
-            new AlertRepository(session).namePartner(id);
+            alertRepository.namePartner(id);
         }
-        new CaseLogRepository(session, id)
+        caseLogRepositoryFactory
+                .create(id)
                 .add(new CaseEntry(CaseStep.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));
-        events.publish(session, new CaseDecided(id, decision.name()));
-        log.record(session, unitOfWork.user(), SecurityEvent.Kind.CASE_DECIDED, id + " " + decision);
+        events.publish(new CaseDecided(id, decision.name()));
+        log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.CASE_DECIDED, id + " " + decision);
     }
 }

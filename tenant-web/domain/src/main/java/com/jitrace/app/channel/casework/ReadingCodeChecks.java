@@ -7,18 +7,17 @@ import com.jitrace.app.channel.casefacts.DayChecks;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Shows a brand the checks, the mark and the alerts of one of its codes. */
 @ApplicationScoped
@@ -29,11 +28,25 @@ public class ReadingCodeChecks {
 
     private final UnitOfWork unitOfWork;
     private final CodeLookup codeLookup;
+    private final AlertRepository alertRepository;
+    private final CaseFactQueries.Factory caseFactQueriesFactory;
+    private final CheckHistoryRepository checkHistoryRepository;
+    private final CodeBatchRepository codeBatchRepository;
 
     @Inject
-    ReadingCodeChecks(UnitOfWork unitOfWork, CodeLookup codeLookup) {
+    ReadingCodeChecks(
+            UnitOfWork unitOfWork,
+            CodeLookup codeLookup,
+            AlertRepository alertRepository,
+            CaseFactQueries.Factory caseFactQueriesFactory,
+            CheckHistoryRepository checkHistoryRepository,
+            CodeBatchRepository codeBatchRepository) {
         this.unitOfWork = unitOfWork;
         this.codeLookup = codeLookup;
+        this.alertRepository = alertRepository;
+        this.caseFactQueriesFactory = caseFactQueriesFactory;
+        this.checkHistoryRepository = checkHistoryRepository;
+        this.codeBatchRepository = codeBatchRepository;
     }
 
     /**
@@ -46,25 +59,20 @@ public class ReadingCodeChecks {
                 .read(unitOfWork.user().organisation(), named)
                 .map(Code::value)
                 .orElse(named);
-        return unitOfWork.inOwnDatabase(session -> item(session, plain)
+        return unitOfWork.inTransaction(() -> item(plain)
                 .map(item -> new CodeChecks(
                         item,
-                        new CheckHistoryRepository(session).of(item.ref(), item.first(), unitOfWork.now()),
-                        CaseFactQueries.checksOf(session, item.ref(), item.first()),
-                        new AlertRepository(session).ofItem(item.ref(), item.first()))));
+                        checkHistoryRepository.of(item.ref(), item.first(), unitOfWork.now()),
+                        caseFactQueriesFactory.checksOf(item.ref(), item.first()),
+                        alertRepository.ofItem(item.ref(), item.first()))));
     }
 
-    private Optional<ItemNumbers> item(Session session, String named) {
+    private Optional<ItemNumbers> item(String named) {
         return LabelText.code(named)
-                .flatMap(code -> codeLookup.locate(session, unitOfWork.user().organisation(), code))
+                .flatMap(code -> codeLookup.locate(unitOfWork.user().organisation(), code))
                 .map(issued -> new ItemNumbers(issued.ref(), issued.index(), issued.index()))
                 .or(() -> ItemNumbers.read(named)
                         .filter(ItemNumbers::isOne)
-                        .filter(item -> Sql.of(
-                                                "SELECT COUNT(*) FROM code_batch WHERE ref = ? AND count > ?",
-                                                item.ref(),
-                                                item.first())
-                                        .number(session)
-                                > 0));
+                        .filter(item -> codeBatchRepository.hasItem(item.ref(), item.first())));
     }
 }

@@ -2,15 +2,13 @@ package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.report.ProblemReport;
-import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.ProblemReportRepository;
 import com.jitrace.app.goods.media.CleanPhoto;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,7 +17,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Assigns cases, and adds notes, photos and consumers' reports to them. A decided case still takes all but an assignment. */
 @ApplicationScoped
@@ -28,21 +25,27 @@ public class WorkingOnCases {
     public static final int PHOTOS_MAX = 12;
     public static final int CAPTION_CHARACTERS_MAX = 200;
 
-    /** One report of a faulty product says nothing about its code. */
-    private static final List<ReportKind> DOUBTING_THE_CODE = List.of(
-            ReportKind.COPIED, ReportKind.UNAUTHORISED_SELLER, ReportKind.CODE_MISSING, ReportKind.FOREIGN_LINK);
-
-    private record ReportedItem(String ref, int itemIndex) {}
-
     private final UnitOfWork unitOfWork;
     private final Accounts accounts;
     private final Events events;
+    private final AlertRepository alertRepository;
+    private final CaseLogRepository.Factory caseLogRepositoryFactory;
+    private final CaseRepository caseRepository;
 
     @Inject
-    WorkingOnCases(UnitOfWork unitOfWork, Accounts accounts, Events events) {
+    WorkingOnCases(
+            UnitOfWork unitOfWork,
+            Accounts accounts,
+            Events events,
+            AlertRepository alertRepository,
+            CaseLogRepository.Factory caseLogRepositoryFactory,
+            CaseRepository caseRepository) {
         this.unitOfWork = unitOfWork;
         this.accounts = accounts;
         this.events = events;
+        this.alertRepository = alertRepository;
+        this.caseLogRepositoryFactory = caseLogRepositoryFactory;
+        this.caseRepository = caseRepository;
     }
 
     /** Those to whom a case can be given, by name. */
@@ -61,38 +64,28 @@ public class WorkingOnCases {
         if (colleague.isEmpty() && !account.isEmpty()) {
             return CaseOutcome.NO_COLLEAGUE;
         }
-        return unitOfWork.inOwnDatabase(session -> new CaseLogRepository(session, id).step(alert -> {
-            if (!alert.isOpen()) {
-                return CaseOutcome.ALREADY_DECIDED;
-            } else if (!alert.assignee().equals(account)) {
-                new AlertRepository(session).assign(id, account, unitOfWork.now());
-                if (colleague.isPresent()) {
-                    takeUp(session, id);
-                }
-                long entry = add(
-                        session,
-                        id,
-                        colleague.isPresent() ? CaseStep.ASSIGNED : CaseStep.UNASSIGNED,
-                        colleague.map(SignedIn::displayName).orElse(""),
-                        "");
-                if (colleague.isPresent() && !account.equals(unitOfWork.user().accountId())) {
-                    events.publish(session, new CaseAssigned(id, account, entry));
-                }
-            }
-            return CaseOutcome.DONE;
-        }));
-    }
-
-    /** A person now stands behind what single sources have said so far. Later reports do not inherit that. */
-    private static void takeUp(Session session, long id) {
-        AlertRepository alerts = new AlertRepository(session);
-        alerts.namePartner(id);
-        Sql.of(
-                        "SELECT DISTINCT r.ref, r.item_index FROM case_report c JOIN problem_report r ON r.id = c.report_id WHERE c.alert_id = ? AND c.raised AND r.ref <> '' AND r.kind IN (?)",
-                        id,
-                        DOUBTING_THE_CODE.stream().map(ReportKind::name).toList())
-                .list(session, ReportedItem.class)
-                .forEach(item -> alerts.addCode(id, item.ref(), item.itemIndex()));
+        return unitOfWork.inTransaction(() -> caseLogRepositoryFactory
+                .create(id)
+                .step(alert -> {
+                    if (!alert.isOpen()) {
+                        return CaseOutcome.ALREADY_DECIDED;
+                    } else if (!alert.assignee().equals(account)) {
+                        alertRepository.assign(id, account, unitOfWork.now());
+                        if (colleague.isPresent()) {
+                            caseRepository.takeUp(id);
+                        }
+                        long entry = add(
+                                id,
+                                colleague.isPresent() ? CaseStep.ASSIGNED : CaseStep.UNASSIGNED,
+                                colleague.map(SignedIn::displayName).orElse(""),
+                                "");
+                        if (colleague.isPresent()
+                                && !account.equals(unitOfWork.user().accountId())) {
+                            events.publish(new CaseAssigned(id, account, entry));
+                        }
+                    }
+                    return CaseOutcome.DONE;
+                }));
     }
 
     /** Adds a note, which no partner sees. */
@@ -100,10 +93,12 @@ public class WorkingOnCases {
         if (!CaseEntry.areWords(words)) {
             return CaseOutcome.WORDS;
         }
-        return unitOfWork.inOwnDatabase(session -> new CaseLogRepository(session, id).step(alert -> {
-            add(session, id, CaseStep.NOTE, "", words);
-            return CaseOutcome.DONE;
-        }));
+        return unitOfWork.inTransaction(() -> caseLogRepositoryFactory
+                .create(id)
+                .step(alert -> {
+                    add(id, CaseStep.NOTE, "", words);
+                    return CaseOutcome.DONE;
+                }));
     }
 
     /** Keeps only the pixels of an upload. The same photo is added once. Throws {@link com.jitrace.app.limit.Busy} when too many come at once. */
@@ -115,49 +110,43 @@ public class WorkingOnCases {
         }
         byte[] jpeg = photo.get().jpeg();
         String hash = Hash.over(jpeg).hex();
-        return unitOfWork.inOwnDatabase(session -> new CaseLogRepository(session, id).step(alert -> {
-            List<String> stored =
-                    Sql.of("SELECT hash FROM case_photo WHERE alert_id = ?", id).texts(session);
-            if (stored.contains(hash)) {
-                return CaseOutcome.DONE;
-            } else if (stored.size() >= PHOTOS_MAX) {
-                return CaseOutcome.TOO_MANY_PHOTOS;
-            }
-            Sql.of(
-                            "INSERT INTO case_photo (alert_id, hash, content, added_at) VALUES (?, ?, ?, ?)",
-                            id,
-                            hash,
-                            jpeg,
-                            unitOfWork.now())
-                    .execute(session);
-            add(session, id, CaseStep.PHOTO, hash, caption);
-            return CaseOutcome.DONE;
-        }));
+        return unitOfWork.inTransaction(() -> caseLogRepositoryFactory
+                .create(id)
+                .step(alert -> {
+                    List<String> stored = caseRepository.photoHashes(id);
+                    if (stored.contains(hash)) {
+                        return CaseOutcome.DONE;
+                    } else if (stored.size() >= PHOTOS_MAX) {
+                        return CaseOutcome.TOO_MANY_PHOTOS;
+                    }
+                    caseRepository.insertPhoto(id, hash, jpeg, unitOfWork.now());
+                    add(id, CaseStep.PHOTO, hash, caption);
+                    return CaseOutcome.DONE;
+                }));
     }
 
     /** @param report the id or the reference of a consumer's report */
     public CaseOutcome attach(long id, String report) {
-        String named = Sql.ascii(report.strip());
-        return unitOfWork.inOwnDatabase(session -> new CaseLogRepository(session, id).step(alert -> {
-            List<ProblemReport> found =
-                    new ProblemReportRepository(session).list(Sql.of("r.id = ? OR r.reference = ?", named, named), 0, 1);
-            if (found.isEmpty()) {
-                return CaseOutcome.NO_REPORT;
-            }
-            String reportId = found.getFirst().id();
-            if (Sql.of("SELECT COUNT(*) FROM case_report WHERE alert_id = ? AND report_id = ?", id, reportId)
-                            .number(session)
-                    == 0) {
-                Sql.of("INSERT INTO case_report (alert_id, report_id, raised) VALUES (?, ?, FALSE)", id, reportId)
-                        .execute(session);
-                add(session, id, CaseStep.REPORT, found.getFirst().reference(), "");
-            }
-            return CaseOutcome.DONE;
-        }));
+        String named = AsciiColumn.searchValue(report.strip());
+        return unitOfWork.inTransaction(() -> caseLogRepositoryFactory
+                .create(id)
+                .step(alert -> {
+                    List<ProblemReport> found = caseRepository.findReports(named);
+                    if (found.isEmpty()) {
+                        return CaseOutcome.NO_REPORT;
+                    }
+                    String reportId = found.getFirst().id();
+                    if (caseRepository.hasReport(id, reportId)) {
+                        caseRepository.attachReport(id, reportId);
+                        add(id, CaseStep.REPORT, found.getFirst().reference(), "");
+                    }
+                    return CaseOutcome.DONE;
+                }));
     }
 
-    private long add(Session session, long id, CaseStep step, String subject, String words) {
-        return new CaseLogRepository(session, id)
+    private long add(long id, CaseStep step, String subject, String words) {
+        return caseLogRepositoryFactory
+                .create(id)
                 .add(new CaseEntry(step, unitOfWork.user().displayName(), subject, words, unitOfWork.now()));
     }
 }

@@ -1,11 +1,22 @@
 package com.jitrace.app.channel.detection;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.Optional;
 import org.hibernate.Session;
 
 /** Names goods and partners for findings, in the caller's transaction on the brand's database. */
-record BrandGoodsQueries(Session session) {
+@Dependent
+class BrandGoodsQueries {
+
+    private final Session session;
+
+    @Inject
+    BrandGoodsQueries(Session session) {
+        this.session = session;
+    }
+
     /** The batch's product; empty when the batch is another brand's. */
     Optional<String> product(String ref) {
         return Sql.of("SELECT product_id FROM code_batch WHERE ref = ?", ref).texts(session).stream()

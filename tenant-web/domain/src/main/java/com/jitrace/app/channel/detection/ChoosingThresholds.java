@@ -1,5 +1,8 @@
 package com.jitrace.app.channel.detection;
 
+import com.jitrace.app.consumer.scananalysis.AlertThresholdRepository;
+import com.jitrace.app.consumer.scananalysis.DestinationQueries;
+import com.jitrace.app.consumer.scananalysis.ScoreReplayQueries;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
@@ -8,6 +11,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -23,16 +27,36 @@ public class ChoosingThresholds {
 
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
+    private final DetectionQueries detectionQueries;
+    private final Diversions.Factory diversionsFactory;
+    private final AlertThresholdRepository alertThresholdRepository;
+    private final DestinationQueries.Factory destinationQueriesFactory;
+    private final ScoreReplayQueries.Factory scoreReplayQueriesFactory;
+    private final StockQueries stockQueries;
 
     @Inject
-    ChoosingThresholds(UnitOfWork unitOfWork, SecurityLog log) {
+    ChoosingThresholds(
+            UnitOfWork unitOfWork,
+            SecurityLog log,
+            DetectionQueries detectionQueries,
+            Diversions.Factory diversionsFactory,
+            AlertThresholdRepository alertThresholdRepository,
+            DestinationQueries.Factory destinationQueriesFactory,
+            ScoreReplayQueries.Factory scoreReplayQueriesFactory,
+            StockQueries stockQueries) {
         this.unitOfWork = unitOfWork;
         this.log = log;
+        this.detectionQueries = detectionQueries;
+        this.diversionsFactory = diversionsFactory;
+        this.alertThresholdRepository = alertThresholdRepository;
+        this.destinationQueriesFactory = destinationQueriesFactory;
+        this.scoreReplayQueriesFactory = scoreReplayQueriesFactory;
+        this.stockQueries = stockQueries;
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public Thresholds read() {
-        return unitOfWork.inOwnDatabase(Thresholds::of);
+        return unitOfWork.inTransaction(alertThresholdRepository::find);
     }
 
     /** Changes nothing. The thresholds must have no {@link Thresholds#faults}; throws {@link com.jitrace.app.limit.Busy} beside too many others. */
@@ -40,7 +64,14 @@ public class ChoosingThresholds {
         requireValid(thresholds);
         long today = Duration.ofMillis(unitOfWork.now()).toDays();
         try (var slot = SLOTS.take()) {
-            return unitOfWork.inOwnDatabase(session -> ThresholdDryRun.of(session, thresholds, today));
+            return unitOfWork.inTransaction(() -> ThresholdDryRun.of(
+                    detectionQueries,
+                    diversionsFactory,
+                    destinationQueriesFactory,
+                    scoreReplayQueriesFactory,
+                    stockQueries,
+                    thresholds,
+                    today));
         }
     }
 
@@ -56,9 +87,9 @@ public class ChoosingThresholds {
                 thresholds.redByHand() ? "-" : Thresholds.RED_POINTS,
                 thresholds.divertedItems(),
                 thresholds.divertedPercent());
-        unitOfWork.inOwnDatabase(session -> {
-            thresholds.store(session);
-            log.record(session, who, SecurityEvent.Kind.THRESHOLDS_CHANGED, values);
+        unitOfWork.inTransaction(() -> {
+            alertThresholdRepository.store(thresholds);
+            log.recordInTransaction(who, SecurityEvent.Kind.THRESHOLDS_CHANGED, values);
             return true;
         });
     }

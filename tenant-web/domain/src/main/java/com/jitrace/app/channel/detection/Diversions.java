@@ -13,7 +13,8 @@ import com.jitrace.app.consumer.scananalysis.LotSightings;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
 import com.jitrace.app.governance.territory.TerritoryQueries;
-import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,14 +23,19 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * Judges where a partner's goods are checked, in the caller's transaction on the brand's database. docs/protect/alerts.md explains the rules.
  *
  * @param now milliseconds since 1970
  */
-record Diversions(Session session, Thresholds thresholds, long now) {
+record Diversions(
+        AlertRepository alertRepository,
+        DetectionQueries detectionQueries,
+        DestinationQueries.Factory destinationQueriesFactory,
+        TerritoryQueries territoryQueries,
+        Thresholds thresholds,
+        long now) {
     /** @param outside the sightings that show it */
     private record Signs(SightingRepository outside, boolean weak, List<AlertFinding.Reason> reasons) {
         Strength strength() {
@@ -48,13 +54,13 @@ record Diversions(Session session, Thresholds thresholds, long now) {
 
     DestinationQueries destinations() {
         Duration time = Duration.ofMillis(now);
-        return new DestinationQueries(
-                session, time.minus(AlertFinding.PARTNER_PERIOD).toDays(), time.toDays());
+        return destinationQueriesFactory.create(
+                time.minus(AlertFinding.PARTNER_PERIOD).toDays(), time.toDays());
     }
 
     /** A partner that diverts many lots gets one alert for them, but a lot keeps the alert that it has. */
     Optional<AlertFinding> afterCheckOf(SightingRepository.PartnerLot lot) {
-        if (new AlertRepository(session)
+        if (alertRepository
                 .latest(AlertKind.DIVERSION, SightingFindings.subject(lot))
                 .isPresent()) {
             return ofLot(lot);
@@ -76,7 +82,7 @@ record Diversions(Session session, Thresholds thresholds, long now) {
     }
 
     Optional<AlertFinding> ofLot(SightingRepository.PartnerLot lot) {
-        SightingRepository all = new SightingRepository(session, lot.condition()).with(Concern.NONE, Concern.OUTSIDE);
+        SightingRepository all = detectionQueries.sightingsOf(lot).with(Concern.NONE, Concern.OUTSIDE);
         return judge(
                 byShare(lot.holder(), all, SightingRepository::shares).or(() -> byCountry(lot, all, all::shareIn)),
                 () -> byShare(lot.holder(), all, SightingRepository::sharesByVoices)
@@ -100,8 +106,8 @@ record Diversions(Session session, Thresholds thresholds, long now) {
     }
 
     private AlertFinding withTerritory(AlertFinding finding) {
-        return finding.withTerritory(TerritoryQueries.of(session, finding.partner())
-                .present(finding.goods().productId(), now));
+        return finding.withTerritory(
+                territoryQueries.of(finding.partner()).present(finding.goods().productId(), now));
     }
 
     /** Adds up the partner's lots that have no alert of their own. One diverted lot and a stray item of another are left to the rule for lots. */
@@ -142,7 +148,8 @@ record Diversions(Session session, Thresholds thresholds, long now) {
                         .toList());
     }
 
-    private Optional<Signs> byShare(String party, SightingRepository all, Function<SightingRepository, LotSightings> count) {
+    private Optional<Signs> byShare(
+            String party, SightingRepository all, Function<SightingRepository, LotSightings> count) {
         LotSightings shares = count.apply(all);
         SightingRepository outside = all.with(Concern.OUTSIDE);
         List<AlertFinding.Reason> reasons = new ArrayList<>();
@@ -167,11 +174,12 @@ record Diversions(Session session, Thresholds thresholds, long now) {
     }
 
     /** Leaves out the destinations that have an alert of their own. */
-    private Optional<Signs> scattered(String party, SightingRepository all, Function<SightingRepository, LotSightings> count) {
+    private Optional<Signs> scattered(
+            String party, SightingRepository all, Function<SightingRepository, LotSightings> count) {
         List<String> alerted = standing(party)
                 .flatMap(finding -> finding.destination().stream())
                 .toList();
-        SightingRepository rest = alerted.isEmpty() ? all : all.and("NOT (?)", DestinationQueries.in(alerted));
+        SightingRepository rest = alerted.isEmpty() ? all : DetectionQueries.withoutAlerted(all, alerted);
         return Optional.of(count.apply(rest))
                 .filter(shares -> shares.isScattered(thresholds))
                 .map(shares -> new Signs(
@@ -192,13 +200,13 @@ record Diversions(Session session, Thresholds thresholds, long now) {
                 : Optional.empty();
     }
 
-    private Optional<Signs> byCountry(SightingRepository.PartnerLot lot, SightingRepository all, Function<String, CountryShare> shareIn) {
+    private Optional<Signs> byCountry(
+            SightingRepository.PartnerLot lot, SightingRepository all, Function<String, CountryShare> shareIn) {
         SightingRepository outside = all.with(Concern.OUTSIDE);
         return outside.topCountry(thresholds.divertedItems())
                 .map(shareIn)
                 .filter(share -> share.standsOutFrom(
-                        withoutAlert(lot.holder())
-                                .and("NOT (?)", lot.condition())
+                        DetectionQueries.withoutLot(withoutAlert(lot.holder()), lot)
                                 .shareIn(share.country()),
                         thresholds))
                 .map(share -> new Signs(
@@ -213,7 +221,7 @@ record Diversions(Session session, Thresholds thresholds, long now) {
         SightingRepository rest = recent(party).with(Concern.NONE, Concern.OUTSIDE);
         for (AlertFinding finding : standing(party).toList()) {
             if (!finding.isOfPartner() && finding.destination().isEmpty()) {
-                rest = rest.and("NOT (?)", lotOf(finding).condition());
+                rest = DetectionQueries.withoutLot(rest, lotOf(finding));
             }
         }
         return rest;
@@ -221,25 +229,43 @@ record Diversions(Session session, Thresholds thresholds, long now) {
 
     /** The partner's diversions that are open or were decided by a person. */
     private Stream<AlertFinding> standing(String party) {
-        return new AlertRepository(session)
-                .ofPartner(AlertKind.DIVERSION, party).stream()
-                        .filter(alert -> !alert.decision().equals(Alert.ENDED))
-                        .map(Alert::finding);
+        return alertRepository.ofPartner(AlertKind.DIVERSION, party).stream()
+                .filter(alert -> !alert.decision().equals(Alert.ENDED))
+                .map(Alert::finding);
     }
 
     private SightingRepository recent(String party) {
-        return new SightingRepository(
-                session,
-                Sql.of(
-                        "holder = ? AND epoch_day >= ?",
-                        party,
-                        Duration.ofMillis(now)
-                                .minus(AlertFinding.PARTNER_PERIOD)
-                                .toDays()));
+        return detectionQueries.sightingsSinceDay(party, Duration.ofMillis(now).minus(AlertFinding.PARTNER_PERIOD));
     }
 
     private static SightingRepository.PartnerLot lotOf(AlertFinding finding) {
         AlertFinding.Goods goods = finding.goods();
         return new SightingRepository.PartnerLot(finding.partner(), goods.productId(), goods.lot(), goods.ref());
+    }
+
+    /** Holds what each {@link Diversions} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final AlertRepository alertRepository;
+        private final DetectionQueries detectionQueries;
+        private final DestinationQueries.Factory destinationQueriesFactory;
+        private final TerritoryQueries territoryQueries;
+
+        @Inject
+        Factory(
+                AlertRepository alertRepository,
+                DetectionQueries detectionQueries,
+                DestinationQueries.Factory destinationQueriesFactory,
+                TerritoryQueries territoryQueries) {
+            this.alertRepository = alertRepository;
+            this.detectionQueries = detectionQueries;
+            this.destinationQueriesFactory = destinationQueriesFactory;
+            this.territoryQueries = territoryQueries;
+        }
+
+        Diversions create(Thresholds thresholds, long now) {
+            return new Diversions(
+                    alertRepository, detectionQueries, destinationQueriesFactory, territoryQueries, thresholds, now);
+        }
     }
 }

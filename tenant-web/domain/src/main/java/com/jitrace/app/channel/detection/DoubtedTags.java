@@ -16,7 +16,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Raises an alert for each item whose NFC taps suggest a copy, and keeps its figures current. */
 @ApplicationScoped
@@ -26,12 +25,18 @@ class DoubtedTags implements Subscriber {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final RaisingAlerts raising;
+    private final BrandGoodsQueries brandGoodsQueries;
 
     @Inject
-    DoubtedTags(Databases databases, ReadModelQueries readModelQueries, RaisingAlerts raising) {
+    DoubtedTags(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            RaisingAlerts raising,
+            BrandGoodsQueries brandGoodsQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.raising = raising;
+        this.brandGoodsQueries = brandGoodsQueries;
     }
 
     @Override
@@ -46,13 +51,13 @@ class DoubtedTags implements Subscriber {
 
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
-        databases.of(organisation, session -> raising.raise(session, finding(session, event.as(TagDoubted.class))));
+        databases.inTransaction(organisation, () -> raising.raise(finding(event.as(TagDoubted.class))));
         return Result.DONE;
     }
 
-    private AlertFinding finding(Session session, TagDoubted tag) {
-        BrandGoodsQueries names = new BrandGoodsQueries(session);
-        ItemState state = readModelQueries.state(session, tag.batch(), tag.item());
+    private AlertFinding finding(TagDoubted tag) {
+
+        ItemState state = readModelQueries.state(tag.batch(), tag.item());
         int furtherChips = Math.max(0, tag.chips() - 1);
         List<AlertFinding.Reason> reasons = Stream.of(
                         new AlertFinding.Reason("tag-chips", furtherChips),
@@ -66,9 +71,12 @@ class DoubtedTags implements Subscriber {
                 AlertKind.TAG,
                 tag.batch() + "/" + tag.item(),
                 strength(tag),
-                names.partner(state.addressee().isEmpty() ? state.custodian() : state.addressee()),
+                brandGoodsQueries.partner(state.addressee().isEmpty() ? state.custodian() : state.addressee()),
                 new AlertFinding.Goods(
-                        names.product(tag.batch()).orElse(""), names.lot(state.lot()), tag.batch(), tag.item()),
+                        brandGoodsQueries.product(tag.batch()).orElse(""),
+                        brandGoodsQueries.lot(state.lot()),
+                        tag.batch(),
+                        tag.item()),
                 new AlertFinding.Extent(
                         1, furtherChips + tag.reused() + tag.invalid() + Integer.signum(tag.skipped()), List.of()),
                 reasons);

@@ -51,7 +51,7 @@ class FarRegistrations implements Subscriber {
                         .uncorroborated();
             default -> finding(AlertKind.FAR_REGISTRATION, event.as(RegisteredFarAway.class));
         };
-        databases.of(organisation, session -> raising.raise(session, finding));
+        databases.inTransaction(organisation, () -> raising.raise(finding));
         return Result.DONE;
     }
 

@@ -18,18 +18,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Keeps one alert for each transport whose positions jump, or whose goods were received far from them. */
 @ApplicationScoped
 class ImplausibleWays implements Subscriber {
     private final Databases databases;
     private final RaisingAlerts raising;
+    private final TransportRepository transportRepository;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
-    ImplausibleWays(Databases databases, RaisingAlerts raising) {
+    ImplausibleWays(
+            Databases databases,
+            RaisingAlerts raising,
+            TransportRepository transportRepository,
+            PartnershipRepository partnershipRepository) {
         this.databases = databases;
         this.raising = raising;
+        this.transportRepository = transportRepository;
+        this.partnershipRepository = partnershipRepository;
     }
 
     @Override
@@ -45,19 +52,19 @@ class ImplausibleWays implements Subscriber {
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
         String id = event.as(TransportJudged.class).transport();
-        return databases.of(brand, session -> {
-            new TransportRepository(session)
+        return databases.inTransaction(brand, () -> {
+            transportRepository
                     .find(id)
                     .filter(Transport::isImplausible)
                     .ifPresentOrElse(
-                            transport -> raising.raise(session, finding(session, transport)),
-                            () -> raising.end(session, AlertKind.IMPLAUSIBLE_WAY, id));
+                            transport -> raising.raise(finding(transport)),
+                            () -> raising.end(AlertKind.IMPLAUSIBLE_WAY, id));
             return Result.DONE;
         });
     }
 
     /** A jump alone is often a fault of the device. */
-    private static AlertFinding finding(Session session, Transport transport) {
+    private AlertFinding finding(Transport transport) {
         List<AlertFinding.Reason> reasons = new ArrayList<>();
         if (transport.receiptKm() > 0) {
             reasons.add(new AlertFinding.Reason("far-receipt", transport.receiptKm()));
@@ -66,7 +73,7 @@ class ImplausibleWays implements Subscriber {
             reasons.add(new AlertFinding.Reason("way-jump", transport.jumpKm()));
         }
         String partner = Stream.of(transport.sender(), transport.receiver())
-                .filter(party -> new PartnershipRepository(session).name(party).isPresent())
+                .filter(party -> partnershipRepository.name(party).isPresent())
                 .findFirst()
                 .orElse("");
         return new AlertFinding(

@@ -10,23 +10,36 @@ import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.mark.MarkedGoods;
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.StockQueries;
 import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
-import org.hibernate.Session;
 
 /** Finds lost and stolen goods that have turned up, in the caller's transaction on the brand's database. The subject is the id of their mark. */
-record LossFindings(Session session) {
-    private record HandledItems(String ref, int firstIndex, int lastIndex, String places, String holder) {}
+@Dependent
+class LossFindings {
+
+    private final BrandGoodsQueries brandGoodsQueries;
+    private final DetectionQueries detectionQueries;
+    private final GoodsMarkRepository goodsMarkRepository;
+
+    @Inject
+    LossFindings(
+            BrandGoodsQueries brandGoodsQueries,
+            DetectionQueries detectionQueries,
+            GoodsMarkRepository goodsMarkRepository) {
+        this.brandGoodsQueries = brandGoodsQueries;
+        this.detectionQueries = detectionQueries;
+        this.goodsMarkRepository = goodsMarkRepository;
+    }
 
     /** They name no partner, because the one that expected the goods is not to blame. */
     List<AlertFinding> checked() {
         List<AlertFinding> findings = new ArrayList<>();
-        for (MarkedGoods loss : new GoodsMarkRepository(session).losses()) {
+        for (MarkedGoods loss : goodsMarkRepository.losses()) {
             SightingRepository sightings =
-                    new SightingRepository(session, SightingRepository.among(GoodsMarkRepository.lostItems(loss.id()))).with(Concern.LOST);
+                    detectionQueries.sightingsOfMarkedGoods(loss.id()).with(Concern.LOST);
             SightingRepository.Sum sum = sightings.sum();
             if (sum.items() > 0) {
                 findings.add(SightingFindings.backedBy(
@@ -44,26 +57,26 @@ record LossFindings(Session session) {
 
     List<AlertFinding> recorded() {
         List<AlertFinding> findings = new ArrayList<>();
-        BrandGoodsQueries names = new BrandGoodsQueries(session);
-        for (MarkedGoods loss : new GoodsMarkRepository(session).losses()) {
-            List<HandledItems> steps = Sql.of(
-                            "? ORDER BY ref, first_index", StockQueries.handledAmong(GoodsMarkRepository.lostItems(loss.id())))
-                    .list(session, HandledItems.class);
+
+        for (MarkedGoods loss : goodsMarkRepository.losses()) {
+            List<DetectionQueries.HandledItems> steps = detectionQueries.handledLostItems(loss.id());
             if (!steps.isEmpty()) {
                 Pieces items = Pieces.of(steps.stream()
                         .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.firstIndex(), step.lastIndex())))
                         .toList());
                 List<String> places = steps.stream()
-                        .map(HandledItems::places)
+                        .map(DetectionQueries.HandledItems::places)
                         .filter(Areas::known)
                         .distinct()
                         .toList();
                 findings.add(finding(
                         AlertKind.LOST_GOODS_RECORDED,
                         loss,
-                        names.partner(steps.getFirst().holder()),
+                        brandGoodsQueries.partner(steps.getFirst().holder()),
                         items.refs().size() == 1
-                                ? names.product(steps.getFirst().ref()).orElse("")
+                                ? brandGoodsQueries
+                                        .product(steps.getFirst().ref())
+                                        .orElse("")
                                 : "",
                         new AlertFinding.Extent(items.count(), 1, places)));
             }

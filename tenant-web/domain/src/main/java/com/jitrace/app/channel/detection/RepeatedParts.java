@@ -21,11 +21,13 @@ import java.util.stream.Stream;
 class RepeatedParts implements Subscriber {
     private final Databases databases;
     private final RaisingAlerts raising;
+    private final BrandGoodsQueries brandGoodsQueries;
 
     @Inject
-    RepeatedParts(Databases databases, RaisingAlerts raising) {
+    RepeatedParts(Databases databases, RaisingAlerts raising, BrandGoodsQueries brandGoodsQueries) {
         this.databases = databases;
         this.raising = raising;
+        this.brandGoodsQueries = brandGoodsQueries;
     }
 
     @Override
@@ -41,24 +43,19 @@ class RepeatedParts implements Subscriber {
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
         PartCameTwice part = event.as(PartCameTwice.class);
-        databases.of(brand, session -> {
-            BrandGoodsQueries names = new BrandGoodsQueries(session);
-            return raising.raise(
-                    session,
-                    new AlertFinding(
-                            AlertKind.PART_TWICE,
-                            part.batch() + "/" + part.item(),
-                            Strength.STRONG,
-                            names.partner(part.sender()),
-                            new AlertFinding.Goods(
-                                    names.product(part.batch()).orElse(""), "", part.batch(), part.item()),
-                            new AlertFinding.Extent(
-                                    1,
-                                    part.times(),
-                                    Stream.of(part.region())
-                                            .filter(Areas::known)
-                                            .toList()),
-                            List.of()));
+        databases.inTransaction(brand, () -> {
+            return raising.raise(new AlertFinding(
+                    AlertKind.PART_TWICE,
+                    part.batch() + "/" + part.item(),
+                    Strength.STRONG,
+                    brandGoodsQueries.partner(part.sender()),
+                    new AlertFinding.Goods(
+                            brandGoodsQueries.product(part.batch()).orElse(""), "", part.batch(), part.item()),
+                    new AlertFinding.Extent(
+                            1,
+                            part.times(),
+                            Stream.of(part.region()).filter(Areas::known).toList()),
+                    List.of()));
         });
         return Result.DONE;
     }

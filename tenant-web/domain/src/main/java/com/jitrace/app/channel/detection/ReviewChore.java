@@ -1,8 +1,6 @@
 package com.jitrace.app.channel.detection;
 
-import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -19,23 +17,22 @@ class ReviewChore implements Chore {
 
     private final WatchingShipments shipments;
     private final Clock clock;
+    private final DetectionQueries detectionQueries;
     private final Map<OrganisationId, Long> reviewedAt = new ConcurrentHashMap<>();
 
     @Inject
-    ReviewChore(WatchingShipments shipments, Clock clock) {
+    ReviewChore(WatchingShipments shipments, Clock clock, DetectionQueries detectionQueries) {
         this.shipments = shipments;
         this.clock = clock;
+        this.detectionQueries = detectionQueries;
     }
 
     /** Only a brand's rows name a product. */
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        Sql firstCause = Sql.of(
-                "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?), 0, (SELECT COALESCE(MIN(due), ?) FROM rm_holding WHERE due > 0 AND product_id <> ''))",
-                GoodsMarkRepository.lostItems(),
-                NEVER);
-        return (session, look) -> Math.max(
-                firstCause.number(session),
+
+        return look -> Math.max(
+                detectionQueries.nextReviewAt(),
                 reviewedAt.getOrDefault(organisation, 0L)
                         + (look.inUse() ? EACH_WHILE_IN_USE : EACH_WHILE_IDLE).toMillis());
     }

@@ -4,23 +4,21 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.consumer.scananalysis.AlertThresholdRepository;
 import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.GoodsSighted;
 import com.jitrace.app.consumer.scananalysis.SightingConfirmed;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
-import com.jitrace.app.consumer.scananalysis.Thresholds;
 import com.jitrace.app.goods.arrival.ArrivalQueries;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Raises alerts about groups of goods that consumers check: a partner's lots or sales, a loss, or the codes of a batch. */
 @ApplicationScoped
@@ -32,11 +30,28 @@ class SightedGoods implements Subscriber {
 
     private final Databases databases;
     private final RaisingAlerts raising;
+    private final DetectionQueries detectionQueries;
+    private final Diversions.Factory diversionsFactory;
+    private final LossFindings lossFindings;
+    private final AlertThresholdRepository alertThresholdRepository;
+    private final ArrivalQueries.Factory arrivalQueriesFactory;
 
     @Inject
-    SightedGoods(Databases databases, RaisingAlerts raising) {
+    SightedGoods(
+            Databases databases,
+            RaisingAlerts raising,
+            DetectionQueries detectionQueries,
+            Diversions.Factory diversionsFactory,
+            LossFindings lossFindings,
+            AlertThresholdRepository alertThresholdRepository,
+            ArrivalQueries.Factory arrivalQueriesFactory) {
         this.databases = databases;
         this.raising = raising;
+        this.detectionQueries = detectionQueries;
+        this.diversionsFactory = diversionsFactory;
+        this.lossFindings = lossFindings;
+        this.alertThresholdRepository = alertThresholdRepository;
+        this.arrivalQueriesFactory = arrivalQueriesFactory;
     }
 
     @Override
@@ -54,30 +69,33 @@ class SightedGoods implements Subscriber {
         GoodsSighted sighted = event.type().equals(SightingConfirmed.TYPE)
                 ? event.as(SightingConfirmed.class).sighting()
                 : event.as(GoodsSighted.class);
-        return databases.of(organisation, session -> {
+        return databases.inTransaction(organisation, () -> {
             // first, so that the items of this alert do not count as scattered too
             if (sighted.concern().equals(Concern.OUTSIDE.name())) {
-                new Diversions(session, Thresholds.of(session), event.happenedAt())
+                diversionsFactory
+                        .create(alertThresholdRepository.find(), event.happenedAt())
                         .ofDestination(sighted)
-                        .ifPresent(finding -> raising.raise(session, finding));
+                        .ifPresent(finding -> raising.raise(finding));
             }
-            findings(session, sighted, event.happenedAt())
+            findings(sighted, event.happenedAt())
                     .filter(finding -> finding.extent().items() > 0)
-                    .forEach(finding -> raising.raise(session, finding));
+                    .forEach(finding -> raising.raise(finding));
             return Result.DONE;
         });
     }
 
-    private static Stream<AlertFinding> findings(Session session, GoodsSighted sighted, long now) {
+    private Stream<AlertFinding> findings(GoodsSighted sighted, long now) {
         Concern concern = Concern.valueOf(sighted.concern());
         SightingRepository.PartnerLot lot = SightingRepository.PartnerLot.of(sighted);
-        SightingRepository ofLot = new SightingRepository(session, lot.condition()).with(concern);
-        SightingRepository ofBatch = new SightingRepository(session, Sql.of("ref = ?", sighted.batch())).with(concern);
+        SightingRepository ofLot = detectionQueries.sightingsOf(lot).with(concern);
+        SightingRepository ofBatch =
+                detectionQueries.sightingsOfBatch(sighted.batch()).with(concern);
         return switch (concern) {
             case NONE -> Stream.empty();
-            case OUTSIDE -> new Diversions(session, Thresholds.of(session), now).afterCheckOf(lot).stream();
-            case SOLD -> new Diversions(session, Thresholds.of(session), now).ofSales(sighted.holder()).stream();
-            case LOST -> new LossFindings(session).checked().stream();
+            case OUTSIDE -> diversionsFactory.create(alertThresholdRepository.find(), now).afterCheckOf(lot).stream();
+            case SOLD ->
+                diversionsFactory.create(alertThresholdRepository.find(), now).ofSales(sighted.holder()).stream();
+            case LOST -> lossFindings.checked().stream();
             case MISSING ->
                 Stream.of(SightingFindings.backedBy(
                         ofLot,
@@ -105,10 +123,10 @@ class SightedGoods implements Subscriber {
     }
 
     /** A silent partner has probably sold the goods long ago. */
-    private static AlertFinding ofEndedPartner(SightingRepository.PartnerLot lot, SightingRepository sightings) {
+    private AlertFinding ofEndedPartner(SightingRepository.PartnerLot lot, SightingRepository sightings) {
         AlertFinding.Extent extent = SightingFindings.extent(sightings);
-        boolean silent = !ArrivalQueries.silentAmong(sightings.session(), List.of(lot.holder()))
-                .isEmpty();
+        boolean silent =
+                !arrivalQueriesFactory.silentAmong(List.of(lot.holder())).isEmpty();
         return SightingFindings.ofLot(
                 AlertKind.ENDED_PARTNER,
                 lot,
@@ -118,7 +136,11 @@ class SightedGoods implements Subscriber {
     }
 
     private static AlertFinding ofBatch(
-            AlertKind kind, GoodsSighted sighted, SightingRepository sightings, AlertFinding.Extent extent, boolean weak) {
+            AlertKind kind,
+            GoodsSighted sighted,
+            SightingRepository sightings,
+            AlertFinding.Extent extent,
+            boolean weak) {
         return SightingFindings.backedBy(
                 sightings,
                 new AlertFinding(

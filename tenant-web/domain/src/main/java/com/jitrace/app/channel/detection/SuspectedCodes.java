@@ -5,8 +5,8 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.RaisingAlerts;
 import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.scananalysis.Cause;
-import com.jitrace.app.consumer.scananalysis.CodeSuspected;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
+import com.jitrace.app.consumer.scananalysis.CodeSuspected;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.Level;
 import com.jitrace.app.consumer.scananalysis.Score;
@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Raises an alert for each code whose score has reached the brand's threshold, and keeps its figures current. */
 @ApplicationScoped
@@ -46,12 +45,21 @@ class SuspectedCodes implements Subscriber {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final RaisingAlerts raising;
+    private final BrandGoodsQueries brandGoodsQueries;
+    private final CheckHistoryRepository checkHistoryRepository;
 
     @Inject
-    SuspectedCodes(Databases databases, ReadModelQueries readModelQueries, RaisingAlerts raising) {
+    SuspectedCodes(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            RaisingAlerts raising,
+            BrandGoodsQueries brandGoodsQueries,
+            CheckHistoryRepository checkHistoryRepository) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.raising = raising;
+        this.brandGoodsQueries = brandGoodsQueries;
+        this.checkHistoryRepository = checkHistoryRepository;
     }
 
     @Override
@@ -67,44 +75,44 @@ class SuspectedCodes implements Subscriber {
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         CodeSuspected code = event.as(CodeSuspected.class);
-        databases.of(
+        databases.inTransaction(
                 organisation,
-                session -> finding(session, code.batch(), code.item(), event.happenedAt())
-                        .map(finding -> raising.raise(session, finding)));
+                () -> finding(code.batch(), code.item(), event.happenedAt()).map(finding -> raising.raise(finding)));
         return Result.DONE;
     }
 
     /** Empty when the brand has marked the code since the event. */
-    private Optional<AlertFinding> finding(Session session, String ref, int index, long time) {
-        History history = new CheckHistoryRepository(session).of(ref, index, time);
+    private Optional<AlertFinding> finding(String ref, int index, long time) {
+        History history = checkHistoryRepository.of(ref, index, time);
         if (history.score().level() == Level.NONE || !history.mark().isWatched()) {
             return Optional.empty();
         }
-        BrandGoodsQueries names = new BrandGoodsQueries(session);
-        ItemState state = readModelQueries.state(session, ref, index);
+
+        ItemState state = readModelQueries.state(ref, index);
         boolean sold =
                 state.status().equals(ItemState.SOLD) && history.sinceSale().checks() > 0;
         int checks = sold ? history.sinceSale().checks() : history.checks();
-        CheckHistoryRepository histories = new CheckHistoryRepository(session);
+
         AlertFinding finding = new AlertFinding(
                 sold ? AlertKind.CHECKS_AFTER_SALE : AlertKind.COPY,
                 // after a mark the score restarts, and so does the alert
                 ref + "/" + index + " " + history.markedAt(),
-                strength(history, checks, histories.furtherChecksOfDays(ref, index)),
-                names.partner(dealer(session, ref, index, state)),
-                new AlertFinding.Goods(names.product(ref).orElse(""), names.lot(state.lot()), ref, index),
-                new AlertFinding.Extent(1, checks, histories.places(ref, index)),
+                strength(history, checks, checkHistoryRepository.furtherChecksOfDays(ref, index)),
+                brandGoodsQueries.partner(dealer(ref, index, state)),
+                new AlertFinding.Goods(
+                        brandGoodsQueries.product(ref).orElse(""), brandGoodsQueries.lot(state.lot()), ref, index),
+                new AlertFinding.Extent(1, checks, checkHistoryRepository.places(ref, index)),
                 reasons(history.score()));
         boolean corroborated = finding.strength() != Strength.WEAK || history.sources() >= CORROBORATED_FROM_SOURCES;
         return Optional.of(corroborated ? finding : finding.uncorroborated());
     }
 
     /** After a buyer's registration or a reported sale, the record has the brand in the place of a dealer that records nothing. */
-    private String dealer(Session session, String ref, int index, ItemState state) {
+    private String dealer(String ref, int index, ItemState state) {
         if (!state.status().equals(ItemState.SOLD)) {
             return state.custody().holder();
         }
-        List<ItemEvent> way = readModelQueries.journey(session, ref, index);
+        List<ItemEvent> way = readModelQueries.journey(ref, index);
         for (int at = way.size() - 1; at >= 0; at--) {
             if (way.get(at).prior().status().equals(ItemState.RELEASED)) {
                 String reported = new ReportedSteps(way).partner(at);

@@ -8,7 +8,7 @@ import com.jitrace.app.consumer.scananalysis.Level;
 import com.jitrace.app.consumer.scananalysis.ScoreReplayQueries;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.consumer.scananalysis.Thresholds;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.StockQueries;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /**
  * What a brand's last twelve months would have raised under some thresholds.
@@ -43,39 +42,49 @@ public record ThresholdDryRun(
     private static final int DAYS = 365;
 
     /** Reads the stored checks once, in the caller's transaction on the brand's database. */
-    static ThresholdDryRun of(Session session, Thresholds thresholds, long today) {
+    static ThresholdDryRun of(
+            DetectionQueries detectionQueries,
+            Diversions.Factory diversionsFactory,
+            DestinationQueries.Factory destinationQueriesFactory,
+            ScoreReplayQueries.Factory scoreReplayQueriesFactory,
+            StockQueries stockQueries,
+            Thresholds thresholds,
+            long today) {
         Peaks peaks = new Peaks();
-        new ScoreReplayQueries(session, thresholds).each(today - DAYS, peaks::add);
-        long items = Sql.of(
-                        "SELECT SUM(items) FROM rm_holding WHERE product_id <> '' AND status IN ('released', 'sold')")
-                .number(session);
+        scoreReplayQueriesFactory.create(thresholds).each(today - DAYS, peaks::add);
+        long items = stockQueries.itemsInTrade();
         return new ThresholdDryRun(
                 items,
                 peaks.from(Level.NONE),
                 peaks.from(Level.ALERT),
                 peaks.from(Level.AMBER),
                 peaks.from(Level.RED),
-                divertedLots(session, thresholds, today),
+                divertedLots(detectionQueries, diversionsFactory, destinationQueriesFactory, thresholds, today),
                 peaks.pointsReachedByAtMost(items / 100),
                 peaks.highest());
     }
 
     /** The lots that show a diversion by themselves, and those with items in a destination that stands out in one of the year's quarters. */
-    private static long divertedLots(Session session, Thresholds thresholds, long today) {
+    private static long divertedLots(
+            DetectionQueries detectionQueries,
+            Diversions.Factory diversionsFactory,
+            DestinationQueries.Factory destinationQueriesFactory,
+            Thresholds thresholds,
+            long today) {
         Diversions present =
-                new Diversions(session, thresholds, Duration.ofDays(today).toMillis());
-        Set<SightingRepository.PartnerLot> lots = new SightingRepository(session, Sql.of("epoch_day >= ?", today - DAYS))
-                .with(Concern.OUTSIDE).lots().stream()
+                diversionsFactory.create(thresholds, Duration.ofDays(today).toMillis());
+        Set<SightingRepository.PartnerLot> lots =
+                detectionQueries.sightingsOfLastDays(today, DAYS).with(Concern.OUTSIDE).lots().stream()
                         .filter(lot -> present.ofLot(lot).isPresent())
                         .collect(Collectors.toCollection(HashSet::new));
         int itemsMin = DestinationShare.itemsMin(thresholds);
-        DestinationQueries year = new DestinationQueries(session, today - DAYS, today);
+        DestinationQueries year = destinationQueriesFactory.create(today - DAYS, today);
         Set<DestinationQueries.Route> routes = new HashSet<>(year.routesOfLots(itemsMin));
         routes.removeIf(route -> present.ofRoute(route).isEmpty());
         long period = AlertFinding.PARTNER_PERIOD.toDays();
         for (long last = today; last > today - DAYS; last -= period) {
             Diversions then =
-                    new Diversions(session, thresholds, Duration.ofDays(last).toMillis());
+                    diversionsFactory.create(thresholds, Duration.ofDays(last).toMillis());
             then.destinations().routes(itemsMin).stream()
                     .filter(route -> then.ofRoute(route).isPresent())
                     .forEach(routes::add);

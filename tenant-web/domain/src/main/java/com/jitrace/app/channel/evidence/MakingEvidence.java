@@ -3,8 +3,8 @@ package com.jitrace.app.channel.evidence;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
 import com.jitrace.app.channel.casework.CaseFile;
 import com.jitrace.app.channel.casework.ReadingCases;
-import com.jitrace.app.consumer.report.ReportFile;
 import com.jitrace.app.consumer.report.ProblemReportRepository;
+import com.jitrace.app.consumer.report.ReportFile;
 import com.jitrace.app.limit.Busy;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.account.Allowed;
@@ -12,7 +12,6 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.pdf.Paper;
 import com.jitrace.app.pdf.Photo;
 import com.jitrace.app.pdf.TooSlow;
@@ -42,6 +41,8 @@ public class MakingEvidence {
     private final SecurityLog log;
     private final Clock clock;
     private final PublicChainFacts chain;
+    private final EvidenceQueries evidenceQueries;
+    private final ProblemReportRepository problemReportRepository;
 
     @Inject
     MakingEvidence(
@@ -50,13 +51,17 @@ public class MakingEvidence {
             CurrentUser user,
             SecurityLog log,
             Clock clock,
-            PublicChainFacts chain) {
+            PublicChainFacts chain,
+            EvidenceQueries evidenceQueries,
+            ProblemReportRepository problemReportRepository) {
         this.chain = chain;
         this.cases = cases;
         this.proofs = proofs;
         this.user = user;
         this.log = log;
         this.clock = clock;
+        this.evidenceQueries = evidenceQueries;
+        this.problemReportRepository = problemReportRepository;
     }
 
     /** The PDF. Throws {@link Busy} when too many are asked for at once, or the server is too slow to draw it. */
@@ -103,15 +108,10 @@ public class MakingEvidence {
         }
     }
 
-    private static List<ReportFile> reports(CaseFactQueries facts, EvidenceChoice choice) {
-        Sql chosen = facts.reports()
-                .andIf(
-                        true,
-                        "r.id IN (?)",
-                        choice.reports().stream().map(Sql::ascii).toList());
-        return new ProblemReportRepository(facts.session())
-                .list(chosen, 0, EvidenceChoice.REPORTS_MAX).stream()
-                        .map(report -> ReportFile.of(facts.session(), report))
-                        .toList();
+    private List<ReportFile> reports(CaseFactQueries facts, EvidenceChoice choice) {
+
+        return evidenceQueries.chosenReports(facts, choice).stream()
+                .map(report -> problemReportRepository.fileOf(report))
+                .toList();
     }
 }

@@ -10,6 +10,8 @@ import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -33,7 +35,12 @@ import org.hibernate.Session;
  * @param today days since 1970, UTC
  * @param kept the sums that are kept as checks arrive; without them it counts the checks and sightings
  */
-public record ChannelQueries(Session session, ChannelFilter filter, long today, Optional<ChannelSumQueries> kept) {
+public record ChannelQueries(
+        CityCheckQueries cityCheckQueries,
+        Session session,
+        ChannelFilter filter,
+        long today,
+        Optional<ChannelSumQueries> kept) {
     private static final int TOP_PLACES_MAX = 3;
     private static final int RANKED_FROM_ITEMS_ABROAD = 2;
     private static final String BY_REGION = "item_sighting FORCE INDEX (item_sighting_concern)";
@@ -52,18 +59,8 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today, 
     }
 
     /** For a period that may have ended. */
-    public ChannelQueries(Session session, ChannelFilter filter, long lastDay) {
-        this(session, filter, lastDay, Optional.empty());
-    }
-
-    /** Sums are kept for all of the brand's goods and places. */
-    static ChannelQueries untilToday(Session session, ChannelFilter filter, long today) {
-        boolean all = filter.equals(new ChannelFilter(filter.days(), "", "", ""));
-        return new ChannelQueries(
-                session,
-                filter,
-                today,
-                all ? ChannelSumQueries.ifUsable(session, today - filter.days() + 1, today) : Optional.empty());
+    public ChannelQueries(CityCheckQueries cityCheckQueries, Session session, ChannelFilter filter, long lastDay) {
+        this(cityCheckQueries, session, filter, lastDay, Optional.empty());
     }
 
     /** By region, the one with the most checks first. */
@@ -76,7 +73,7 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today, 
         Map<String, CheckCounts> checks =
                 new HashMap<>(filter.partner().isEmpty() ? checksByRegion() : checks(SightingRepository.AREA));
         if (filter.partner().isEmpty()) {
-            new CityCheckQueries(session)
+            cityCheckQueries
                     .byCity(ofFilter())
                     .forEach((city, count) -> checks.put(city, new CheckCounts(count, count, 0)));
         }
@@ -353,5 +350,38 @@ public record ChannelQueries(Session session, ChannelFilter filter, long today, 
                 .sorted(Comparator.comparingLong((Map.Entry<String, OutsideItems> sum) ->
                                 -sum.getValue().items())
                         .thenComparing(Map.Entry::getKey));
+    }
+
+    /** Holds what each {@link ChannelQueries} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final ChannelSumQueries.Factory channelSumQueriesFactory;
+        private final CityCheckQueries cityCheckQueries;
+        private final Session session;
+
+        @Inject
+        Factory(
+                ChannelSumQueries.Factory channelSumQueriesFactory,
+                CityCheckQueries cityCheckQueries,
+                Session session) {
+            this.channelSumQueriesFactory = channelSumQueriesFactory;
+            this.cityCheckQueries = cityCheckQueries;
+            this.session = session;
+        }
+
+        public ChannelQueries create(ChannelFilter filter, long lastDay) {
+            return new ChannelQueries(cityCheckQueries, session, filter, lastDay);
+        }
+
+        /** Sums are kept for all of the brand's goods and places. */
+        ChannelQueries untilToday(ChannelFilter filter, long today) {
+            boolean all = filter.equals(new ChannelFilter(filter.days(), "", "", ""));
+            return new ChannelQueries(
+                    cityCheckQueries,
+                    session,
+                    filter,
+                    today,
+                    all ? channelSumQueriesFactory.ifUsable(today - filter.days() + 1, today) : Optional.empty());
+        }
     }
 }

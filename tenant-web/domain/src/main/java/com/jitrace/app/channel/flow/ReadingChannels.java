@@ -1,23 +1,21 @@
 package com.jitrace.app.channel.flow;
 
+import com.jitrace.app.consumer.scananalysis.ItemCheckRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
-import org.hibernate.Session;
 
 /** Reads where the signed-in brand's goods are checked. The sums are in the brand's own database, so no partner can reach them. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
 public class ReadingChannels {
-    private static final int CHOICES_MAX = 10_000;
 
     /** A product or partner that has checks. */
     public record Subject(String id, String name) {}
@@ -28,12 +26,24 @@ public class ReadingChannels {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
+    private final ChannelGoodsQueries channelGoodsQueries;
+    private final ChannelQueries.Factory channelQueriesFactory;
+    private final ItemCheckRepository itemCheckRepository;
 
     @Inject
-    ReadingChannels(Databases databases, CurrentUser user, Clock clock) {
+    ReadingChannels(
+            Databases databases,
+            CurrentUser user,
+            Clock clock,
+            ChannelGoodsQueries channelGoodsQueries,
+            ChannelQueries.Factory channelQueriesFactory,
+            ItemCheckRepository itemCheckRepository) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
+        this.channelGoodsQueries = channelGoodsQueries;
+        this.channelQueriesFactory = channelQueriesFactory;
+        this.itemCheckRepository = itemCheckRepository;
     }
 
     /** The place with the most checks first. */
@@ -78,41 +88,21 @@ public class ReadingChannels {
 
     /** The filter's own product and partner come first, so that they are among a long list's choices. */
     public Choices choices(ChannelFilter filter) {
-        return databases.of(
+        return databases.inTransaction(
                 user.required().organisation(),
-                session -> new Choices(
-                        subjects(
-                                session,
-                                "product",
-                                "id",
-                                "SELECT DISTINCT product_id FROM check_day",
-                                filter.product()),
-                        subjects(
-                                session,
-                                "partner",
-                                "party_id",
-                                "SELECT DISTINCT holder FROM item_sighting",
-                                filter.partner()),
-                        Sql.of("SELECT DISTINCT place FROM check_day").texts(session).stream()
+                () -> new Choices(
+                        channelGoodsQueries.subjects(
+                                "product", "id", "SELECT DISTINCT product_id FROM check_day", filter.product()),
+                        channelGoodsQueries.subjects(
+                                "partner", "party_id", "SELECT DISTINCT holder FROM item_sighting", filter.partner()),
+                        itemCheckRepository.places().stream()
                                 .filter(place -> !place.isEmpty())
                                 .toList()));
     }
 
-    private static List<Subject> subjects(Session session, String table, String id, String checked, String chosen) {
-        return Sql.of(
-                        "SELECT " + id + ", name FROM " + table + " WHERE " + id + " IN (?) OR " + id + " = ? ORDER BY "
-                                + id + " = ? DESC, name LIMIT ?",
-                        Sql.of(checked).texts(session),
-                        Sql.ascii(chosen),
-                        Sql.ascii(chosen),
-                        CHOICES_MAX)
-                .list(session, row -> new Subject(row.getString(1), row.getString(2)));
-    }
-
     private <T> T read(ChannelFilter filter, Function<ChannelQueries, T> query) {
         long today = Duration.ofMillis(clock.millis()).toDays();
-        return databases.of(
-                user.required().organisation(),
-                session -> query.apply(ChannelQueries.untilToday(session, filter, today)));
+        return databases.inTransaction(
+                user.required().organisation(), () -> query.apply(channelQueriesFactory.untilToday(filter, today)));
     }
 }

@@ -52,13 +52,26 @@ public class InspectingSellers {
     private final Verifying verifying;
     private final CodeLookup codeLookup;
     private final RaisingAlerts raising;
+    private final AlertRepository alertRepository;
+    private final VisitedItemQueries visitedItemQueries;
+    private final CaseLogRepository.Factory caseLogRepositoryFactory;
 
     @Inject
-    InspectingSellers(UnitOfWork unitOfWork, Verifying verifying, CodeLookup codeLookup, RaisingAlerts raising) {
+    InspectingSellers(
+            UnitOfWork unitOfWork,
+            Verifying verifying,
+            CodeLookup codeLookup,
+            RaisingAlerts raising,
+            AlertRepository alertRepository,
+            VisitedItemQueries visitedItemQueries,
+            CaseLogRepository.Factory caseLogRepositoryFactory) {
         this.unitOfWork = unitOfWork;
         this.verifying = verifying;
         this.codeLookup = codeLookup;
         this.raising = raising;
+        this.alertRepository = alertRepository;
+        this.visitedItemQueries = visitedItemQueries;
+        this.caseLogRepositoryFactory = caseLogRepositoryFactory;
     }
 
     /**
@@ -80,10 +93,10 @@ public class InspectingSellers {
 
     /** A cap that was made from a photo of the outer label has the right code and a wrong hidden one. */
     private boolean isIssued(Code code, Optional<HiddenCodeLink> cap) {
-        return unitOfWork.inOwnDatabase(session -> codeLookup
-                .locate(session, unitOfWork.user().organisation(), code)
-                .filter(item -> cap.map(link -> codeLookup.isHiddenCode(
-                                session, item, link.hiddenCode().reveal()))
+        return unitOfWork.inTransaction(() -> codeLookup
+                .locate(unitOfWork.user().organisation(), code)
+                .filter(item -> cap.map(link ->
+                                codeLookup.isHiddenCode(item, link.hiddenCode().reveal()))
                         .orElse(true))
                 .isPresent());
     }
@@ -97,7 +110,7 @@ public class InspectingSellers {
                 ShelfItem.sign(answer.verdict(), item, place),
                 answer.verdict().product().map(ProductData::name).orElse(""),
                 Optional.of(item),
-                Optional.of(unitOfWork.inOwnDatabase(session -> new VisitedItemQueries(session).line(item))));
+                Optional.of(unitOfWork.inTransaction(() -> visitedItemQueries.line(item))));
     }
 
     /** Opens a case, and gives it to the signed-in person. */
@@ -113,14 +126,15 @@ public class InspectingSellers {
             shelf.putIfAbsent(one.line().<Object>map(ItemLine::items).orElse(code), one);
         }
         AlertFinding finding = finding(visit, List.copyOf(shelf.values()));
-        return new Opened(unitOfWork.inOwnDatabase(session -> {
-            long id = raising.raise(session, finding).orElseThrow().id();
-            new AlertRepository(session).assign(id, unitOfWork.user().accountId(), unitOfWork.now());
-            new VisitedItemQueries(session).add(id, items(shelf.values().stream()));
+        return new Opened(unitOfWork.inTransaction(() -> {
+            long id = raising.raise(finding).orElseThrow().id();
+            alertRepository.assign(id, unitOfWork.user().accountId(), unitOfWork.now());
+            visitedItemQueries.add(id, items(shelf.values().stream()));
             items(shelf.values().stream().filter(one -> visit.bought() || one.isSuspect()))
-                    .forEach(item -> new AlertRepository(session).addCode(id, item.ref(), item.index()));
+                    .forEach(item -> alertRepository.addCode(id, item.ref(), item.index()));
             if (!visit.words().isEmpty()) {
-                new CaseLogRepository(session, id)
+                caseLogRepositoryFactory
+                        .create(id)
                         .add(new CaseEntry(
                                 CaseStep.NOTE, unitOfWork.user().displayName(), "", visit.words(), unitOfWork.now()));
             }

@@ -19,14 +19,12 @@ import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Lets a brand ask the partner that an alert names, one question at a time. */
 @ApplicationScoped
@@ -40,6 +38,10 @@ public class AskingPartners {
     private final Accounts accounts;
     private final Events events;
     private final Partnerships partnerships;
+    private final AlertRepository alertRepository;
+    private final CaseFactQueries.Factory caseFactQueriesFactory;
+    private final CaseLogRepository.Factory caseLogRepositoryFactory;
+    private final CaseQuestionRepository caseQuestionRepository;
 
     @Inject
     AskingPartners(
@@ -47,17 +49,25 @@ public class AskingPartners {
             Organisations organisations,
             Accounts accounts,
             Events events,
-            Partnerships partnerships) {
+            Partnerships partnerships,
+            AlertRepository alertRepository,
+            CaseFactQueries.Factory caseFactQueriesFactory,
+            CaseLogRepository.Factory caseLogRepositoryFactory,
+            CaseQuestionRepository caseQuestionRepository) {
         this.partnerships = partnerships;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.accounts = accounts;
         this.events = events;
+        this.alertRepository = alertRepository;
+        this.caseFactQueriesFactory = caseFactQueriesFactory;
+        this.caseLogRepositoryFactory = caseLogRepositoryFactory;
+        this.caseQuestionRepository = caseQuestionRepository;
     }
 
     /** @param withItems whether the partner also gets the product, the lot, and the items with their units, days of shipment and places */
     public CaseOutcome ask(long id, String words, boolean withItems) {
-        Optional<Alert> known = unitOfWork.inOwnDatabase(session -> new AlertRepository(session).find(id));
+        Optional<Alert> known = unitOfWork.inTransaction(() -> alertRepository.find(id));
         if (known.isEmpty()) {
             return CaseOutcome.NOT_FOUND;
         } else if (!canAnswer(known.get())) {
@@ -67,31 +77,32 @@ public class AskingPartners {
         }
         SignedIn who = unitOfWork.user();
         String party = known.get().finding().partner();
-        return unitOfWork.inOwnDatabase(session -> new CaseLogRepository(session, id).step(alert -> {
-            if (!alert.finding().partner().equals(party)) {
-                return CaseOutcome.NOBODY_TO_ASK;
-            } else if (Sql.of("SELECT COUNT(*) FROM case_question WHERE alert_id = ? AND answered_at = 0", id)
-                            .number(session)
-                    > 0) {
-                return CaseOutcome.QUESTION_PENDING;
-            }
-            BrandQuestion question = new BrandQuestion(
-                    unitOfWork.newId(),
-                    party,
-                    who.organisationName(),
-                    withItems ? goods(session, alert) : BrandQuestion.AskedGoods.NONE,
-                    words.strip(),
-                    unitOfWork.now(),
-                    "",
-                    0);
-            new AlertRepository(session).namePartner(id);
-            new CaseQuestionRepository(session).add(question, id, who.accountId());
-            new CaseLogRepository(session, id)
-                    .add(new CaseEntry(
-                            CaseStep.ASKED, who.displayName(), partnerName(alert), words, question.askedAt()));
-            events.publish(session, new PartnerAsked(question.id(), id));
-            return CaseOutcome.DONE;
-        }));
+        return unitOfWork.inTransaction(() -> caseLogRepositoryFactory
+                .create(id)
+                .step(alert -> {
+                    if (!alert.finding().partner().equals(party)) {
+                        return CaseOutcome.NOBODY_TO_ASK;
+                    } else if (caseQuestionRepository.hasUnanswered(id)) {
+                        return CaseOutcome.QUESTION_PENDING;
+                    }
+                    BrandQuestion question = new BrandQuestion(
+                            unitOfWork.newId(),
+                            party,
+                            who.organisationName(),
+                            withItems ? goods(alert) : BrandQuestion.AskedGoods.NONE,
+                            words.strip(),
+                            unitOfWork.now(),
+                            "",
+                            0);
+                    alertRepository.namePartner(id);
+                    caseQuestionRepository.add(question, id, who.accountId());
+                    caseLogRepositoryFactory
+                            .create(id)
+                            .add(new CaseEntry(
+                                    CaseStep.ASKED, who.displayName(), partnerName(alert), words, question.askedAt()));
+                    events.publish(new PartnerAsked(question.id(), id));
+                    return CaseOutcome.DONE;
+                }));
     }
 
     /** Asking takes a case up, so it reaches a partner that the alert withholds too. */
@@ -112,8 +123,8 @@ public class AskingPartners {
     }
 
     /** Names no sender or holder. Units and shipments of items that the partner only scanned would tell it of another's deliveries. */
-    private BrandQuestion.AskedGoods goods(Session session, Alert alert) {
-        CaseItems items = new CaseFactQueries(session, alert, unitOfWork.now()).items();
+    private BrandQuestion.AskedGoods goods(Alert alert) {
+        CaseItems items = caseFactQueriesFactory.create(alert, unitOfWork.now()).items();
         boolean scanned = Set.of(AlertKind.REFUSED_ATTEMPT, AlertKind.FOREIGN_RETURN)
                 .contains(alert.finding().kind());
         List<ItemLine> lines = items.lines().stream()

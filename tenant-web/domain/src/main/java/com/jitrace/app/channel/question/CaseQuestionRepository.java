@@ -4,14 +4,28 @@ import com.jitrace.app.channel.casefacts.CheckPlace;
 import com.jitrace.app.channel.casefacts.ItemLine;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.ItemNumbers;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
 /** The questions in a brand's or a partner's database, in the caller's transaction. */
-record CaseQuestionRepository(Session session) {
+@Dependent
+class CaseQuestionRepository {
+    /** @param account the case's assignee, or else who asked */
+    record Asker(long alert, String account, String partner) {}
+
     /** Stands for the alert in the partner's copy, which does not tell of the brand's cases. */
     static final long RECEIVED = 0;
+
+    private final Session session;
+
+    @Inject
+    CaseQuestionRepository(Session session) {
+        this.session = session;
+    }
 
     void add(BrandQuestion question, long alert, String askedBy) {
         BrandQuestion.AskedGoods goods = question.goods();
@@ -96,5 +110,39 @@ record CaseQuestionRepository(Session session) {
                                 new ItemLine.Shipment(row.getLong(6), "", "", ""),
                                 CheckPlace.read(row.getString(7)),
                                 ""));
+    }
+
+    List<BrandQuestion> received(int rowsMax, int offset) {
+        return this.where(Sql.of(
+                "alert_id = ? ORDER BY answered_at > 0, asked_at DESC, id LIMIT ? OFFSET ?",
+                CaseQuestionRepository.RECEIVED,
+                rowsMax,
+                offset));
+    }
+
+    Map<String, Long> unansweredByBrand() {
+        return Sql.of(
+                        "SELECT brand_name, COUNT(*) FROM case_question WHERE alert_id = ? AND answered_at = 0 GROUP BY brand_name",
+                        CaseQuestionRepository.RECEIVED)
+                .sums(session);
+    }
+
+    static List<BrandQuestion> findReceived(CaseQuestionRepository questions, String id) {
+        return questions.where(Sql.of("id = ? AND alert_id = ?", Sql.ascii(id), CaseQuestionRepository.RECEIVED));
+    }
+
+    boolean hasUnanswered(long id) {
+        return Sql.of("SELECT COUNT(*) FROM case_question WHERE alert_id = ? AND answered_at = 0", id)
+                        .number(session)
+                > 0;
+    }
+
+    List<Asker> askers(String brandQuestionId, String party) {
+        return Sql.of(
+                        "SELECT a.id, IF(a.assignee = '', q.asked_by, a.assignee), p.name FROM case_question q JOIN alert a ON a.id = q.alert_id"
+                                + " JOIN partner p ON p.party_id = q.party WHERE q.id = ? AND q.party = ?",
+                        brandQuestionId,
+                        party)
+                .list(session, row -> new Asker(row.getLong(1), row.getString(2), row.getString(3)));
     }
 }

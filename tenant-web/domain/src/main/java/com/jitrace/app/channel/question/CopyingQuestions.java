@@ -11,7 +11,6 @@ import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -23,18 +22,24 @@ import java.util.Set;
 class CopyingQuestions implements Subscriber {
     static final Set<Role> ANSWERING = Set.of(Role.DISTRIBUTOR, Role.SUPPLIER);
 
-    /** @param account the case's assignee, or else who asked */
-    private record Asker(long alert, String account, String partner) {}
-
     private final Databases databases;
     private final Organisations organisations;
     private final Notifying notifying;
+    private final CaseLogRepository.Factory caseLogRepositoryFactory;
+    private final CaseQuestionRepository caseQuestionRepository;
 
     @Inject
-    CopyingQuestions(Databases databases, Organisations organisations, Notifying notifying) {
+    CopyingQuestions(
+            Databases databases,
+            Organisations organisations,
+            Notifying notifying,
+            CaseLogRepository.Factory caseLogRepositoryFactory,
+            CaseQuestionRepository caseQuestionRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.notifying = notifying;
+        this.caseLogRepositoryFactory = caseLogRepositoryFactory;
+        this.caseQuestionRepository = caseQuestionRepository;
     }
 
     @Override
@@ -54,7 +59,7 @@ class CopyingQuestions implements Subscriber {
                 ? event.as(PartnerAsked.class).question()
                 : event.as(BrandAnswered.class).question();
         BrandQuestion question = databases
-                .of(organisation, session -> new CaseQuestionRepository(session).find(id))
+                .inTransaction(organisation, () -> caseQuestionRepository.find(id))
                 .orElseThrow();
         Optional<OrganisationId> other = organisations
                 .partyById(question.party())
@@ -70,10 +75,9 @@ class CopyingQuestions implements Subscriber {
     }
 
     private void deliver(OrganisationId partner, BrandQuestion question, StoredEvent event) {
-        databases.of(partner, session -> {
-            CaseQuestionRepository questions = new CaseQuestionRepository(session);
-            if (questions.find(question.id()).isEmpty()) {
-                questions.add(question, CaseQuestionRepository.RECEIVED, "");
+        databases.inTransaction(partner, () -> {
+            if (caseQuestionRepository.find(question.id()).isEmpty()) {
+                caseQuestionRepository.add(question, CaseQuestionRepository.RECEIVED, "");
             }
             return true;
         });
@@ -86,17 +90,13 @@ class CopyingQuestions implements Subscriber {
 
     private void bringBack(OrganisationId brand, BrandQuestion question, StoredEvent event) {
         databases
-                .of(brand, session -> {
-                    List<Asker> askers = Sql.of(
-                                    "SELECT a.id, IF(a.assignee = '', q.asked_by, a.assignee), p.name FROM case_question q JOIN alert a ON a.id = q.alert_id"
-                                            + " JOIN partner p ON p.party_id = q.party WHERE q.id = ? AND q.party = ?",
-                                    question.id(),
-                                    question.party())
-                            .list(session, row -> new Asker(row.getLong(1), row.getString(2), row.getString(3)));
-                    for (Asker asker : askers) {
-                        if (new CaseQuestionRepository(session)
-                                .answer(question.id(), question.answer(), question.answeredAt())) {
-                            new CaseLogRepository(session, asker.alert())
+                .inTransaction(brand, () -> {
+                    List<CaseQuestionRepository.Asker> askers =
+                            caseQuestionRepository.askers(question.id(), question.party());
+                    for (CaseQuestionRepository.Asker asker : askers) {
+                        if (caseQuestionRepository.answer(question.id(), question.answer(), question.answeredAt())) {
+                            caseLogRepositoryFactory
+                                    .create(asker.alert())
                                     .add(new CaseEntry(
                                             CaseStep.ANSWERED,
                                             asker.partner(),

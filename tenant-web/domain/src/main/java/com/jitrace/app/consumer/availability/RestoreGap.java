@@ -5,12 +5,9 @@ import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Wording;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.organisation.tenancy.Sql;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /**
  * The time between a backup and its restore, in milliseconds since 1970.
@@ -22,25 +19,6 @@ import org.hibernate.Session;
 public record RestoreGap(long backupAt, long restoredAt, boolean losesEntries, Set<String> incomplete) {
     /** For notes on items that may not be concerned, and for owners, whose proofs are not green while they have a note. */
     private static final Duration RECENT = Duration.ofDays(30);
-
-    public void store(Session control) {
-        Sql.of(
-                        "REPLACE INTO restore_gap (backup_at, restored_at, loses_entries, incomplete) VALUES (?)",
-                        List.of(backupAt, restoredAt, losesEntries, String.join(" ", incomplete)))
-                .execute(control);
-    }
-
-    static List<RestoreGap> newestFirst(Session control) {
-        return Sql.of(
-                        "SELECT backup_at, restored_at, loses_entries, incomplete FROM restore_gap ORDER BY restored_at DESC")
-                .list(
-                        control,
-                        row -> new RestoreGap(
-                                row.getLong(1),
-                                row.getLong(2),
-                                row.getBoolean(3),
-                                Set.of(row.getString(4).split(" "))));
-    }
 
     boolean isRecent(Verdict verdict) {
         return verdict.record().checkedAt() - restoredAt < RECENT.toMillis();

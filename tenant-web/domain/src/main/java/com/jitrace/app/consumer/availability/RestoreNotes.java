@@ -26,17 +26,24 @@ class RestoreNotes {
     private final RestoreReviews reviews;
     private final ChainGateway chain;
     private final CodeLookup codeLookup;
+    private final RestoreGapRepository restoreGapRepository;
 
     @Inject
-    RestoreNotes(Databases databases, RestoreReviews reviews, ChainGateway chain, CodeLookup codeLookup) {
+    RestoreNotes(
+            Databases databases,
+            RestoreReviews reviews,
+            ChainGateway chain,
+            CodeLookup codeLookup,
+            RestoreGapRepository restoreGapRepository) {
         this.databases = databases;
         this.reviews = reviews;
         this.chain = chain;
         this.codeLookup = codeLookup;
+        this.restoreGapRepository = restoreGapRepository;
     }
 
     void readGaps() {
-        gaps = databases.readControl(RestoreGap::newestFirst);
+        gaps = databases.readOnlyControl(restoreGapRepository::newestFirst);
     }
 
     /** Throws if the brand's database fails. */
@@ -67,7 +74,7 @@ class RestoreNotes {
 
     /** Marks of stolen goods and copied codes are not on the chain, so only the brand knows which items had one. */
     private boolean isUnreviewed(RestoreGap gap, IssuedItem item) {
-        return databases.read(item.brand(), session -> reviews.isOpen(session, gap));
+        return databases.readOnly(item.brand(), () -> reviews.isOpen(gap));
     }
 
     /** Its expiry is then unknown, and a recall by the lot's name misses it. */

@@ -1,9 +1,7 @@
 package com.jitrace.app.consumer.availability;
 
-import org.hibernate.Session;
-
 /** The checklists in which organisations enter again what a restore has lost. */
 public interface RestoreReviews {
     /** Whether the organisation of this database still has to finish its checklist. */
-    boolean isOpen(Session session, RestoreGap gap);
+    boolean isOpen(RestoreGap gap);
 }

@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** What a node needs to warn of single items without the database: the keys of their batches, and the brands' marks of lost goods and copied codes. */
 @ApplicationScoped
@@ -50,12 +49,27 @@ class WarnedBatches {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final CodeLookup codeLookup;
+    private final CheckHistoryRepository checkHistoryRepository;
+    private final GoodsMarkRepository goodsMarkRepository;
+    private final ItemEventRepository itemEventRepository;
+    private final RecalledItemQueries.Factory recalledItemQueriesFactory;
 
     @Inject
-    WarnedBatches(Databases databases, ReadModelQueries readModelQueries, CodeLookup codeLookup) {
+    WarnedBatches(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            CodeLookup codeLookup,
+            CheckHistoryRepository checkHistoryRepository,
+            GoodsMarkRepository goodsMarkRepository,
+            ItemEventRepository itemEventRepository,
+            RecalledItemQueries.Factory recalledItemQueriesFactory) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.codeLookup = codeLookup;
+        this.checkHistoryRepository = checkHistoryRepository;
+        this.goodsMarkRepository = goodsMarkRepository;
+        this.itemEventRepository = itemEventRepository;
+        this.recalledItemQueriesFactory = recalledItemQueriesFactory;
     }
 
     /** Like {@link CodeLookup#locate(Code)}, which it asks about batches that are not loaded. */
@@ -79,17 +93,18 @@ class WarnedBatches {
     }
 
     void load(OrganisationId brand) {
-        Set<String> refs = databases.withoutCountingAsUse(() -> databases.read(brand, session -> load(session, brand)));
+        Set<String> refs =
+                databases.withoutCountingAsUse(() -> databases.readOnly(brand, () -> loadInTransaction(brand)));
         byRef.asMap().entrySet().removeIf(one -> one.getValue().brand().equals(brand) && !refs.contains(one.getKey()));
     }
 
-    private Set<String> load(Session session, OrganisationId brand) {
-        Map<String, List<Run.Span>> lost = new GoodsMarkRepository(session).newestLostRanges(LOST_RANGES_PER_BRAND_MAX);
-        Map<String, List<Integer>> copied = new CheckHistoryRepository(session).copied(COPIED_CODES_PER_BRAND_MAX);
+    private Set<String> loadInTransaction(OrganisationId brand) {
+        Map<String, List<Run.Span>> lost = goodsMarkRepository.newestLostRanges(LOST_RANGES_PER_BRAND_MAX);
+        Map<String, List<Integer>> copied = checkHistoryRepository.copied(COPIED_CODES_PER_BRAND_MAX);
         Set<String> refs = Stream.of(
-                        new RecalledItemQueries(readModelQueries, session).partlyRecalledBatches(),
+                        recalledItemQueriesFactory.create(readModelQueries).partlyRecalledBatches(),
                         List.copyOf(lost.keySet()),
-                        new ItemEventRepository(session).ownBatchesWith("stolen"),
+                        itemEventRepository.ownBatchesWith("stolen"),
                         List.copyOf(copied.keySet()))
                 .flatMap(List::stream)
                 .distinct()
@@ -99,7 +114,7 @@ class WarnedBatches {
             find(ref)
                     .filter(batch -> batch.brand().equals(brand))
                     .map(WarnedBatch::locator)
-                    .or(() -> codeLookup.locator(session, brand, ref))
+                    .or(() -> codeLookup.locator(brand, ref))
                     .ifPresent(locator -> byRef.put(
                             ref,
                             new WarnedBatch(

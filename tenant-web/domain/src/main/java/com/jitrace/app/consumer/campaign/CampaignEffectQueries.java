@@ -22,10 +22,15 @@ class CampaignEffectQueries {
     static final int DAYS_MAX = 90;
 
     private final Session session;
+    private final ScannedItemQueries scannedItemQueries;
+    private final ReleasedItemQueries releasedItemQueries;
 
     @Inject
-    CampaignEffectQueries(Session session) {
+    CampaignEffectQueries(
+            Session session, ScannedItemQueries scannedItemQueries, ReleasedItemQueries releasedItemQueries) {
         this.session = session;
+        this.scannedItemQueries = scannedItemQueries;
+        this.releasedItemQueries = releasedItemQueries;
     }
 
     CampaignEffect of(Campaign campaign, LocalDate today) {
@@ -47,8 +52,8 @@ class CampaignEffectQueries {
         return Optional.of(new ScanRate(
                         first,
                         last,
-                        ScannedItemQueries.count(session, batches, first, last, countries),
-                        ReleasedItemQueries.countBefore(session, batches, end)))
+                        scannedItemQueries.count(batches, first, last, countries),
+                        releasedItemQueries.countBefore(batches, end)))
                 .filter(rate -> rate.released() > 0);
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.certificate;
 
+import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.key.Keyring;
-import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -22,12 +22,14 @@ public class BrandSigners {
     private final Databases databases;
     private final Organisations organisations;
     private final Keyring keyring;
+    private final KeyRepository keyRepository;
 
     @Inject
-    BrandSigners(Databases databases, Organisations organisations, Keyring keyring) {
+    BrandSigners(Databases databases, Organisations organisations, Keyring keyring, KeyRepository keyRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.keyring = keyring;
+        this.keyRepository = keyRepository;
     }
 
     CredentialIssuer forCredentials(OrganisationId brand) {
@@ -48,6 +50,8 @@ public class BrandSigners {
 
     private byte[] seed(OrganisationId brand) {
         String party = organisations.ownParty(brand).orElseThrow().id();
-        return databases.of(brand, session -> keyring.seed(session, brand, session.find(PartyKey.class, party)));
+        return databases.inTransaction(
+                brand,
+                () -> keyring.seed(brand, keyRepository.findPartyKey(party).orElse(null)));
     }
 }

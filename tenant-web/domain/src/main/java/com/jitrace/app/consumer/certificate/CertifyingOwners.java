@@ -9,21 +9,16 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.CanonicalJson;
-import com.jitrace.chain.entry.ItemName;
-import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Gives an owner a certificate, and remembers the file's hash, so that a later check needs no upload and reads no stranger's PDF. */
 @ApplicationScoped
@@ -46,44 +41,32 @@ public class CertifyingOwners {
     private final BrandSigners signers;
     private final CertificatePdf pdfs;
     private final StatusLists lists;
+    private final OwnerCertificateRepository ownerCertificateRepository;
 
     @Inject
     CertifyingOwners(
-            Databases databases, OwnableItems items, BrandSigners signers, CertificatePdf pdfs, StatusLists lists) {
+            Databases databases,
+            OwnableItems items,
+            BrandSigners signers,
+            CertificatePdf pdfs,
+            StatusLists lists,
+            OwnerCertificateRepository ownerCertificateRepository) {
         this.databases = databases;
         this.items = items;
         this.signers = signers;
         this.pdfs = pdfs;
         this.lists = lists;
+        this.ownerCertificateRepository = ownerCertificateRepository;
     }
 
     /** @param request its subject is one of the {@link #FORMS} */
     public OwnerAnswer<byte[]> certify(OwnableItem item, OwnerRequest request, Language language) {
         return item.askedBy("certificate", request, OwnerRequest.VALID_MAX)
                 .then(owner -> write(item, owner, request.subject(), language)
-                        .then(file -> databases.control(session -> {
-                            remember(session, item, owner, file);
+                        .then(file -> databases.inControlTransaction(() -> {
+                            ownerCertificateRepository.remember(item, owner, file);
                             return OwnerAnswer.of(file);
                         })));
-    }
-
-    private static void remember(Session control, OwnableItem item, Owner owner, byte[] file) {
-        String hash = Hash.over(file).hex();
-        String since = owner.since().entry();
-        List<String> oldest = Sql.of(
-                        "SELECT sha256 FROM owner_certificate WHERE item = ? AND since_entry = ? AND sha256 <> ?"
-                                + " ORDER BY given_at DESC LIMIT ? OFFSET ?",
-                        item.id(),
-                        since,
-                        hash,
-                        REMEMBERED_FILES_MAX,
-                        REMEMBERED_FILES_MAX - 1)
-                .texts(control);
-        Sql.of("DELETE FROM owner_certificate WHERE sha256 IN (?)", oldest).execute(control);
-        Sql.of(
-                        "REPLACE INTO owner_certificate (sha256, item, since_entry, given_at) VALUES (?)",
-                        List.of(hash, item.id(), since, item.now()))
-                .execute(control);
     }
 
     private OwnerAnswer<byte[]> write(OwnableItem item, Owner owner, String form, Language language) {
@@ -117,11 +100,7 @@ public class CertifyingOwners {
 
     /** Empty unless a file with this SHA-256 was given out here. */
     public Optional<KnownCertificate> check(String sha256) {
-        return databases
-                .control(session -> Sql.of(
-                                "SELECT item, since_entry FROM owner_certificate WHERE sha256 = ?", Sql.ascii(sha256))
-                        .list(session, row -> Map.entry(ItemName.parse(row.getString(1)), row.getString(2))))
-                .stream()
+        return databases.inControlTransaction(() -> ownerCertificateRepository.findByHash(sha256)).stream()
                 .findFirst()
                 .flatMap(row -> items.findStored(row.getKey())
                         .map(item -> new KnownCertificate(item, item.isOwnedSince(row.getValue()))));

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.readmodel.CursorRepository;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
@@ -18,9 +19,9 @@ import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
+import org.hibernate.Session;
 
 /**
  * Says which credentials have ended or rest (W3C Bitstring Status List 1.0). A credential's bit is the place in the log of the entry that made its
@@ -31,18 +32,7 @@ public class StatusLists {
     /** The smallest list that the standard allows. */
     static final int BITS = 131_072;
 
-    private static final List<String> MAKE_AN_OWNER = List.of("claim", "transfer", "recover");
-    private static final String SAME_ITEM =
-            " FROM rm_event n WHERE n.ref = e.ref AND n.span_level = 0 AND n.first_index = e.first_index";
-    private static final Map<String, Sql> SET_IF = Map.of(
-            "revocation",
-                    Sql.of(
-                            "EXISTS (SELECT 1" + SAME_ITEM
-                                    + " AND n.act IN (?, 'renounce', 'void') AND n.leaf_index > e.leaf_index)",
-                            MAKE_AN_OWNER),
-            "suspension",
-                    Sql.of("'stolen' = (SELECT n.act" + SAME_ITEM
-                            + " AND n.act IN ('stolen', 'found', 'void') ORDER BY n.leaf_index DESC LIMIT 1)"));
+    static final List<String> MAKE_AN_OWNER = List.of("claim", "transfer", "recover");
 
     private static final int LISTS_KEPT_MAX = 1_000;
     private static final Duration LIST_KEPT = Duration.ofMinutes(1);
@@ -59,20 +49,31 @@ public class StatusLists {
     private final BrandSigners signers;
     private final BaseUrl base;
     private final Clock clock;
+    private final Session session;
+    private final CursorRepository cursorRepository;
 
     @Inject
-    StatusLists(Databases databases, BatchOwnerRepository batchOwnerRepository, BrandSigners signers, BaseUrl base, Clock clock) {
+    StatusLists(
+            Databases databases,
+            BatchOwnerRepository batchOwnerRepository,
+            BrandSigners signers,
+            BaseUrl base,
+            Clock clock,
+            Session session,
+            CursorRepository cursorRepository) {
         this.databases = databases;
         this.batchOwnerRepository = batchOwnerRepository;
         this.signers = signers;
         this.base = base;
         this.clock = clock;
+        this.session = session;
+        this.cursorRepository = cursorRepository;
     }
 
     /** The value of a credential's {@code credentialStatus}. Its lists are secured like the credential itself. */
     Json entries(Owner owner, boolean jwt) {
         long leaf = owner.since().leafIndex();
-        return new Json.Array(SET_IF.keySet().stream()
+        return new Json.Array(CertificateQueries.purposes().stream()
                 .sorted()
                 .<Json>map(purpose -> CanonicalJson.EMPTY
                         .with("type", "BitstringStatusListEntry")
@@ -84,7 +85,7 @@ public class StatusLists {
 
     /** A signed list; empty for an unknown batch or purpose. */
     public Optional<byte[]> list(String ref, String purpose, int number, boolean jwt) {
-        Sql isSet = SET_IF.get(purpose);
+        Sql isSet = CertificateQueries.SET_IF.get(purpose);
         if (isSet == null || number < 0 || !ref.matches("[0-9A-Z]{5}")) {
             return Optional.empty();
         }
@@ -100,8 +101,7 @@ public class StatusLists {
                 isSet);
         String address = address(ref, purpose, number, jwt);
         return batchOwnerRepository.owner(ref).map(brand -> {
-            Edition edition =
-                    new Edition(address, databases.read(brand, Sql.of("SELECT height FROM rm_cursor")::number));
+            Edition edition = new Edition(address, databases.readOnly(brand, () -> cursorRepository.height()));
             return signed.get(edition, missing -> sign(brand, address, purpose, set, jwt))
                     .clone();
         });
@@ -111,7 +111,9 @@ public class StatusLists {
         CanonicalJson subject = CanonicalJson.EMPTY
                 .with("type", "BitstringStatusList")
                 .with("statusPurpose", purpose)
-                .with("encodedList", encoded(databases.of(brand, session -> set.list(session, row -> row.getInt(1)))));
+                .with(
+                        "encodedList",
+                        encoded(databases.inTransaction(brand, () -> set.list(session, row -> row.getInt(1)))));
         CredentialIssuer issuer = signers.forCredentials(brand);
         CanonicalJson list = issuer.credential("BitstringStatusListCredential", subject, clock.millis())
                 .with("id", address);

@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.ownership.OwnableItems;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.ownership.OwnerRelay;
+import com.jitrace.app.consumer.ownership.OwnershipQueries;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -18,7 +19,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** The brand's side of a dispute. The validators enforce its limits: no voiding without notice, and none against a recorded sale. */
 @ApplicationScoped
@@ -38,15 +38,28 @@ public class DecidingDisputes {
     private final OwnerRelay relay;
     private final ChainRules rules;
     private final CodeLookup codeLookup;
+    private final OwnerDisputeRepository ownerDisputeRepository;
+    private final ClaimRightRepository.Factory claimRightRepositoryFactory;
+    private final OwnershipQueries ownershipQueries;
 
     @Inject
     DecidingDisputes(
-            UnitOfWork unitOfWork, OwnableItems items, OwnerRelay relay, ChainRules rules, CodeLookup codeLookup) {
+            UnitOfWork unitOfWork,
+            OwnableItems items,
+            OwnerRelay relay,
+            ChainRules rules,
+            CodeLookup codeLookup,
+            OwnerDisputeRepository ownerDisputeRepository,
+            ClaimRightRepository.Factory claimRightRepositoryFactory,
+            OwnershipQueries ownershipQueries) {
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
         this.items = items;
         this.relay = relay;
         this.rules = rules;
+        this.ownerDisputeRepository = ownerDisputeRepository;
+        this.claimRightRepositoryFactory = claimRightRepositoryFactory;
+        this.ownershipQueries = ownershipQueries;
     }
 
     /** The open cases, oldest first, and then the decided ones, newest first. Pages are counted from 0. */
@@ -58,20 +71,19 @@ public class DecidingDisputes {
     }
 
     public long countOpen() {
-        return unitOfWork.inOwnDatabase(Sql.of("SELECT COUNT(*) FROM owner_dispute WHERE decision = 'OPEN'")::number);
+        return unitOfWork.inTransaction(() -> ownerDisputeRepository.countOpen());
     }
 
     private List<DisputeFile> files(Sql condition) {
-        return unitOfWork.inOwnDatabase(session -> DisputeCase.where(session, condition)).stream()
+        return unitOfWork.inTransaction(() -> ownerDisputeRepository.where(condition)).stream()
                 .flatMap(dispute -> items.findStored(dispute.item()).stream()
-                        .map(item -> new DisputeFile(
-                                dispute, item, relay.read(item, session -> steps(session, dispute.id(), item)))))
+                        .map(item -> new DisputeFile(dispute, item, relay.read(item, () -> steps(dispute.id(), item)))))
                 .toList();
     }
 
-    private static List<DisputeStep> steps(Session session, String id, OwnableItem item) {
-        List<DisputeCase> open = DisputeCase.openOf(session, item);
-        if (open.stream().anyMatch(dispute -> OwnerRelay.isOnItsWay(session, dispute.outboxId(), item))) {
+    private List<DisputeStep> steps(String id, OwnableItem item) {
+        List<DisputeCase> open = ownerDisputeRepository.openOf(item);
+        if (open.stream().anyMatch(dispute -> ownershipQueries.isOnItsWay(dispute.outboxId(), item))) {
             return List.of();
         }
         return open.stream()
@@ -93,9 +105,9 @@ public class DecidingDisputes {
         if (item.verdict().owner().isEmpty()) {
             return OwnerRefusal.NO_OWNER.answer();
         }
-        return relay.alone(item, session -> {
-            if (DisputeCase.openOf(session, item).isEmpty()) {
-                DisputeCase.open(session, unitOfWork.newId(), item, "", "");
+        return relay.alone(item, () -> {
+            if (ownerDisputeRepository.openOf(item).isEmpty()) {
+                ownerDisputeRepository.insert(unitOfWork.newId(), item, "", "");
             }
             return OwnerAnswer.of(item);
         });
@@ -108,38 +120,31 @@ public class DecidingDisputes {
         }
         return files(Sql.of("id = ?", Sql.ascii(id))).stream()
                 .findFirst()
-                .map(file -> relay.alone(file.item(), session -> take(session, file, step)))
+                .map(file -> relay.alone(file.item(), () -> take(file, step)))
                 .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
     }
 
-    private OwnerAnswer<DisputeStep> take(Session session, DisputeFile file, DisputeStep step) {
+    private OwnerAnswer<DisputeStep> take(DisputeFile file, DisputeStep step) {
         DisputeCase dispute = file.dispute();
-        if (!steps(session, dispute.id(), file.item()).contains(step)) {
+        if (!steps(dispute.id(), file.item()).contains(step)) {
             return OwnerRefusal.NOTHING_TO_DO.answer();
         }
         switch (step) {
-            case MARK -> announce(session, file, Dispute.Kind.DISPUTE);
-            case VOID -> announce(session, file, Dispute.Kind.VOID);
-            case UPHOLD -> announce(session, file, Dispute.Kind.UPHOLD);
+            case MARK -> announce(file, Dispute.Kind.DISPUTE);
+            case VOID -> announce(file, Dispute.Kind.VOID);
+            case UPHOLD -> announce(file, Dispute.Kind.UPHOLD);
             case ACCEPT -> {
-                new ClaimRightRepository(session, file.item()).grant(dispute.buyerKey());
-                dispute.close(session, DisputeCase.Outcome.ACCEPTED);
+                claimRightRepositoryFactory.create(file.item()).grant(dispute.buyerKey());
+                ownerDisputeRepository.close(dispute, DisputeCase.Outcome.ACCEPTED);
             }
-            case DECLINE -> dispute.close(session, DisputeCase.Outcome.DECLINED);
+            case DECLINE -> ownerDisputeRepository.close(dispute, DisputeCase.Outcome.DECLINED);
         }
         return OwnerAnswer.of(step);
     }
 
-    private void announce(Session session, DisputeFile file, Dispute.Kind kind) {
+    private void announce(DisputeFile file, Dispute.Kind kind) {
         long outboxId = relay.announce(
-                session,
-                file.item(),
-                unitOfWork.user(),
-                new Dispute(kind, file.item().name()));
-        Sql.of(
-                        "UPDATE owner_dispute SET outbox_id = ? WHERE id = ?",
-                        outboxId,
-                        file.dispute().id())
-                .execute(session);
+                file.item(), unitOfWork.user(), new Dispute(kind, file.item().name()));
+        ownerDisputeRepository.setSubmission(outboxId, file.dispute().id());
     }
 }

@@ -1,6 +1,5 @@
 package com.jitrace.app.consumer.dispute;
 
-import com.jitrace.app.consumer.ownership.ClaimRightRepository;
 import com.jitrace.app.consumer.ownership.ClaimingItems;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
@@ -10,12 +9,10 @@ import com.jitrace.app.consumer.ownership.OwnerRequest;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Ids;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Owner;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** The consumers' side of a dispute: a buyer opens and follows it, and the holder of the registration answers. */
 @ApplicationScoped
@@ -27,13 +24,23 @@ public class DisputingRegistrations {
     private final ClaimingItems claiming;
     private final Events events;
     private final Ids ids;
+    private final DisputeQueries disputeQueries;
+    private final OwnerDisputeRepository ownerDisputeRepository;
 
     @Inject
-    DisputingRegistrations(OwnerRelay relay, ClaimingItems claiming, Events events, Ids ids) {
+    DisputingRegistrations(
+            OwnerRelay relay,
+            ClaimingItems claiming,
+            Events events,
+            Ids ids,
+            DisputeQueries disputeQueries,
+            OwnerDisputeRepository ownerDisputeRepository) {
         this.relay = relay;
         this.claiming = claiming;
         this.events = events;
         this.ids = ids;
+        this.disputeQueries = disputeQueries;
+        this.ownerDisputeRepository = ownerDisputeRepository;
     }
 
     /** "I bought this new". It changes nothing in public, because any former owner knows the hidden code too. */
@@ -47,45 +54,33 @@ public class DisputingRegistrations {
         }
         claiming.noteIfUnreleased(item, hiddenCode);
         return claiming.checkHiddenCode(item, hiddenCode)
-                .then(known -> relay.alone(item, session -> store(session, item, key, words.strip())));
+                .then(known -> relay.alone(item, () -> store(item, key, words.strip())));
     }
 
-    private OwnerAnswer<DisputeCase.Outcome> store(Session session, OwnableItem item, String key, String words) {
+    private OwnerAnswer<DisputeCase.Outcome> store(OwnableItem item, String key, String words) {
         Optional<DisputeCase.Outcome> running =
-                outcome(session, item, key).filter(outcome -> outcome != DisputeCase.Outcome.DECLINED);
+                ownerDisputeRepository.outcome(item, key).filter(outcome -> outcome != DisputeCase.Outcome.DECLINED);
         if (running.isPresent()) {
             return OwnerAnswer.of(running.get());
-        } else if (DisputeCase.openOf(session, item).size() >= OPEN_CASES_AN_ITEM_MAX) {
+        } else if (ownerDisputeRepository.openOf(item).size() >= OPEN_CASES_AN_ITEM_MAX) {
             return OwnerRefusal.TOO_OFTEN.answer();
         }
         String id = ids.next();
-        DisputeCase.open(session, id, item, key, words);
-        events.publish(
-                session,
-                new DisputeOpened(id, item.issued().ref(), item.issued().index()));
+        ownerDisputeRepository.insert(id, item, key, words);
+        events.publish(new DisputeOpened(id, item.issued().ref(), item.issued().index()));
         return OwnerAnswer.of(DisputeCase.Outcome.OPEN);
     }
 
     public OwnerAnswer<DisputeCase.Outcome> follow(OwnableItem item, String key) {
-        return relay.read(item, session -> outcome(session, item, key))
+        return relay.read(item, () -> ownerDisputeRepository.outcome(item, key))
                 .map(OwnerAnswer::of)
                 .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
     }
 
-    /** An acceptance that was used, or replaced by another, is over. */
-    private static Optional<DisputeCase.Outcome> outcome(Session session, OwnableItem item, String key) {
-        return DisputeCase.where(session, ofBuyer(item, key)).stream()
-                .map(DisputeCase::decision)
-                .filter(outcome ->
-                        outcome != DisputeCase.Outcome.ACCEPTED || new ClaimRightRepository(session, item).isGranted(key))
-                .findFirst();
-    }
-
     /** Erases the buyer's words. The case stays for the brand to close, because it may have marked the registration. */
     public void eraseWords(OwnableItem item, String key) {
-        relay.alone(item, session -> {
-            Sql.of("UPDATE owner_dispute SET buyer_words = '' WHERE ?", ofBuyer(item, key))
-                    .execute(session);
+        relay.alone(item, () -> {
+            disputeQueries.eraseBuyerWords(item, key);
             return true;
         });
     }
@@ -96,25 +91,17 @@ public class DisputingRegistrations {
             return OwnerRefusal.WORDS.answer();
         }
         return item.askedBy("dispute", request, OwnerRequest.VALID_MAX)
-                .then(owner -> relay.alone(item, session -> {
+                .then(owner -> relay.alone(item, () -> {
                     if (owner.registration().disputedAt().isEmpty()) {
                         return OwnerRefusal.NOTHING_TO_DO.answer();
                     }
                     // a restore from a backup can lose the case, while the chain keeps the mark
-                    if (DisputeCase.openOf(session, item).isEmpty()) {
-                        DisputeCase.open(session, ids.next(), item, "", "");
+                    if (ownerDisputeRepository.openOf(item).isEmpty()) {
+                        ownerDisputeRepository.insert(ids.next(), item, "", "");
                     }
-                    Sql.of(
-                                    "UPDATE owner_dispute SET holder_words = ? WHERE item = ? AND decision = 'OPEN'",
-                                    request.subject().strip(),
-                                    item.id())
-                            .execute(session);
+                    disputeQueries.setHolderWords(request.subject().strip(), item.id());
                     return OwnerAnswer.of(owner);
                 }));
-    }
-
-    private static Sql ofBuyer(OwnableItem item, String key) {
-        return Sql.of("item = ? AND buyer_key = ? AND buyer_key <> ''", item.id(), Sql.ascii(key));
     }
 
     private static boolean fit(String words) {

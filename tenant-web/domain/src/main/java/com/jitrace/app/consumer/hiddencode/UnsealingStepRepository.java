@@ -35,11 +35,9 @@ class UnsealingStepRepository {
         String region = Areas.region(unsealing.area());
         Details details = Details.none();
         if (Regions.known(region)) {
-            String commitment = commitments.createCommitment(
-                    session,
-                    CanonicalJson.EMPTY
-                            .with("city", CityText.of(unsealing.area()))
-                            .with("day", unsealing.openedOn()));
+            String commitment = commitments.createCommitment(CanonicalJson.EMPTY
+                    .with("city", CityText.of(unsealing.area()))
+                    .with("day", unsealing.openedOn()));
             details = details.withPlace(new Place(Areas.country(region), region, Optional.of(commitment)));
         }
         add(item, UnsealingStep.OPENED, details);
@@ -51,7 +49,6 @@ class UnsealingStepRepository {
 
     private void add(OwnableItem item, UnsealingStep step, Details details) {
         outbox.addAgain(
-                session,
                 item.issued().brand(),
                 item.brandParty(),
                 step.about(item.issued().ref(), item.issued().index(), details));

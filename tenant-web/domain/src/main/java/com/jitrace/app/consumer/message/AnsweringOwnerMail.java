@@ -4,7 +4,6 @@ import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hibernate.Session;
 
 /** Lets the reader of a letter confirm or erase their address by its link, without the owner's key. */
 @ApplicationScoped
@@ -27,31 +25,38 @@ public class AnsweringOwnerMail {
 
     private final Databases databases;
     private final BatchOwnerRepository batchOwnerRepository;
+    private final OwnerContactRepository ownerContactRepository;
 
     @Inject
-    AnsweringOwnerMail(Databases databases, BatchOwnerRepository batchOwnerRepository) {
+    AnsweringOwnerMail(
+            Databases databases,
+            BatchOwnerRepository batchOwnerRepository,
+            OwnerContactRepository ownerContactRepository) {
         this.databases = databases;
         this.batchOwnerRepository = batchOwnerRepository;
+        this.ownerContactRepository = ownerContactRepository;
     }
 
     /** Gives the number of items concerned. */
     public OwnerAnswer<Integer> answer(String token, MailChoice choice) {
         Matcher parts = LINK.matcher(token);
-        Optional<OrganisationId> brand = parts.matches() ? batchOwnerRepository.owner(parts.group(1)) : Optional.empty();
-        int items = brand.map(found -> databases.of(found, session -> apply(session, parts.group(2), choice)))
+        Optional<OrganisationId> brand =
+                parts.matches() ? batchOwnerRepository.owner(parts.group(1)) : Optional.empty();
+        int items = brand.map(found -> databases.inTransaction(found, () -> apply(parts.group(2), choice)))
                 .orElse(0);
         return items == 0 ? OwnerRefusal.MAIL_LINK.answer() : OwnerAnswer.of(items);
     }
 
-    private static int apply(Session session, String token, MailChoice choice) {
-        List<Long> ids = new OwnerContactRepository(session)
-                .where(Sql.of("token = ?", token)).stream().map(Contact::id).toList();
+    private int apply(String token, MailChoice choice) {
+        List<Long> ids = ownerContactRepository.withToken(token).stream()
+                .map(Contact::id)
+                .toList();
         String change = switch (choice) {
             case CONFIRM -> "UPDATE owner_contact SET confirmed = TRUE";
             case STOP_NEWS -> "UPDATE owner_contact SET news = FALSE";
             case ERASE -> "DELETE FROM owner_contact";
         };
-        Sql.of(change + " WHERE id IN (?)", ids).execute(session);
+        ownerContactRepository.change(change, ids);
         return ids.size();
     }
 }

@@ -1,10 +1,9 @@
 package com.jitrace.app.consumer.message;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -18,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Words messages when they are sent. */
 @ApplicationScoped
@@ -26,70 +24,75 @@ class MessageWording {
     private record Words(String title, String body) {}
 
     private final ReadModelQueries readModelQueries;
-    private final Catalogue catalogue;
+
     private final DocumentRepository documentRepository;
     private final Organisations organisations;
     private final Databases databases;
+    private final BrandNewsRepository brandNewsRepository;
+    private final ProductRepository productRepository;
 
     @Inject
     MessageWording(
             ReadModelQueries readModelQueries,
-            Catalogue catalogue,
             DocumentRepository documentRepository,
             Organisations organisations,
-            Databases databases) {
+            Databases databases,
+            BrandNewsRepository brandNewsRepository,
+            ProductRepository productRepository) {
         this.readModelQueries = readModelQueries;
-        this.catalogue = catalogue;
+
         this.documentRepository = documentRepository;
         this.organisations = organisations;
         this.databases = databases;
+        this.brandNewsRepository = brandNewsRepository;
+        this.productRepository = productRepository;
     }
 
     /** Leaves out messages about a recall that is not in force. */
     List<WordedMessage> word(OrganisationId brand, List<DueMessage> messages) {
         String name = organisations.find(brand).orElseThrow().name();
-        return databases.read(brand, session -> {
+        return databases.readOnly(brand, () -> {
             Map<List<Object>, Optional<Words>> known = new HashMap<>();
             List<WordedMessage> all = new ArrayList<>();
             for (DueMessage message : messages) {
                 Contact to = message.to();
                 known.computeIfAbsent(
                                 List.of(message.topic(), to.item().batch(), to.language()),
-                                first -> words(session, name, message.topic(), to))
+                                first -> words(name, message.topic(), to))
                         .ifPresent(words -> all.add(new WordedMessage(message, words.title(), words.body())));
             }
             return all;
         });
     }
 
-    private Optional<Words> words(Session session, String brand, Topic topic, Contact to) {
+    private Optional<Words> words(String brand, Topic topic, Contact to) {
         Texts text = Texts.in(to.language());
         String key = "owner-message." + topic.kind();
-        String product = readModelQueries.batch(session, to.item().batch())
-                .flatMap(batch -> catalogue.find(session, batch.productId()))
+        String product = readModelQueries
+                .batch(to.item().batch())
+                .flatMap(batch -> productRepository.find(batch.productId()))
                 .map(found -> found.sheet().words(text).name())
                 .orElse(brand);
         return switch (topic.kind()) {
             case RECALL ->
-                readModelQueries.recallsInForce(session).stream()
+                readModelQueries.recallsInForce().stream()
                         .filter(flag ->
                                 Topic.ofRecall(flag.blockTime(), flag.doc()).equals(topic))
                         .findFirst()
                         .map(flag -> new Words(
-                                text.say(key, product),
-                                text.say(key + ".text", brand) + notice(session, flag, to.language())));
+                                text.say(key, product), text.say(key + ".text", brand) + notice(flag, to.language())));
             case NEWS ->
-                BrandNews.newest(session, Sql.of("id = ?", topic.name())).stream()
-                        .findFirst()
+                brandNewsRepository
+                        .find(topic.name())
                         .map(news -> new Words(text.say(key, brand, news.title()), news.text()));
             case NEW_KEY, DISPUTE, TAKER_READY, SERVICE, RESTORE ->
                 Optional.of(new Words(text.say(key, product), text.say(key + ".text", brand)));
         };
     }
 
-    private String notice(Session session, RecallFlag flag, Language language) {
+    private String notice(RecallFlag flag, Language language) {
         return documentRepository
-                .document(session, flag.doc())
+                .document(flag.doc())
                 .map(json -> RecallNotice.of(json).in(Texts.in(language)))
                 .map(notice -> " " + notice.reason() + " · " + notice.remedy())
                 .orElse("");

@@ -1,12 +1,17 @@
 package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.entry.ItemName;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,7 +19,9 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** The table of contacts, in the caller's transaction on a brand's database. */
-record OwnerContactRepository(Session session) {
+@Dependent
+class OwnerContactRepository {
+
     /** After these acts an item has no owner. */
     static final Set<String> RELEASING_ACTS = Set.of("renounce", "void");
 
@@ -26,6 +33,13 @@ record OwnerContactRepository(Session session) {
             "EXISTS (SELECT 1 FROM rm_event e FORCE INDEX (rm_event_span)"
                     + " WHERE e.ref = c.ref AND e.span_level = 0 AND e.act IN (?) AND e.first_index = c.item_index AND e.leaf_index > c.since_leaf)",
             ENDING_ACTS);
+
+    private final Session session;
+
+    @Inject
+    OwnerContactRepository(Session session) {
+        this.session = session;
+    }
 
     static Sql about(ItemName item) {
         return Sql.of("ref = ? AND item_index = ?", item.batch(), item.index());
@@ -119,5 +133,65 @@ record OwnerContactRepository(Session session) {
         if (!ids.isEmpty()) {
             Sql.of("DELETE FROM owner_contact WHERE id IN (?)", ids).execute(session);
         }
+    }
+
+    int move(String earlier, String renewed) {
+
+        String recipient = Secrets.sha256(renewed);
+        List<Contact> contacts = this.where(Sql.of("medium = 'PUSH' AND recipient = ?", Secrets.sha256(earlier)));
+        for (Contact contact : contacts) {
+            if (this.where(Sql.of("? AND recipient = ?", OwnerContactRepository.about(contact.item()), recipient))
+                    .isEmpty()) {
+                Sql.of(
+                                "UPDATE owner_contact SET address = ?, recipient = ? WHERE id = ?",
+                                renewed,
+                                recipient,
+                                contact.id())
+                        .execute(session);
+            } else {
+                this.erase(List.of(contact.id()));
+            }
+        }
+        return contacts.size();
+    }
+
+    List<Contact> withToken(String token) {
+        return this.where(Sql.of("token = ?", token));
+    }
+
+    void change(String change, List<Long> ids) {
+        Sql.of(change + " WHERE id IN (?)", ids).execute(session);
+    }
+
+    boolean hasAny() {
+        return Sql.of("SELECT EXISTS (SELECT 1 FROM owner_contact)").number(session) == 0;
+    }
+
+    List<OwnerMessageRepository.Target> everyone() {
+        return this.audience(Sql.of("TRUE"));
+    }
+
+    List<OwnerMessageRepository.Target> audienceOfItem(String item) {
+        return this.audience(OwnerContactRepository.about(ItemName.parse(item)));
+    }
+
+    List<OwnerMessageRepository.Target> audienceOfBatches(Map<String, BitSet> items) {
+        return this.audience(Sql.of("ref IN (?)", items.keySet()));
+    }
+
+    long countSubscribers() {
+        return Sql.of("SELECT COUNT(DISTINCT recipient) FROM owner_contact WHERE confirmed AND news")
+                .number(session);
+    }
+
+    void deleteRecipients(List<DueMessage> gone) {
+        Sql.of(
+                        "DELETE FROM owner_contact WHERE recipient IN (?)",
+                        gone.stream().map(message -> message.to().recipient()).toList())
+                .execute(session);
+    }
+
+    List<Contact> ofItem(ItemName name) {
+        return this.where(OwnerContactRepository.about(name));
     }
 }

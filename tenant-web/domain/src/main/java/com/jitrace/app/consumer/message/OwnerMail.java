@@ -38,9 +38,7 @@ class OwnerMail {
     }
 
     boolean mayAsk(Recipient to) {
-        return databases
-                .readControl(session -> queue.refusal(session, to, CONFIRMATION))
-                .isEmpty();
+        return databases.readOnlyControl(() -> queue.refusal(to, CONFIRMATION)).isEmpty();
     }
 
     void askToConfirm(Contact contact, OwnableItem item) {
@@ -59,8 +57,8 @@ class OwnerMail {
     }
 
     private void add(Map<String, Letter> byId) {
-        databases.control(session -> {
-            byId.forEach((id, letter) -> queue.addOnce(session, id, MailQueue.OWNERS, letter, false));
+        databases.inControlTransaction(() -> {
+            byId.forEach((id, letter) -> queue.addOnce(id, MailQueue.OWNERS, letter, false));
             return true;
         });
     }

@@ -5,6 +5,8 @@ import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.chain.entry.ItemName;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +19,7 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** The queue of messages, in the caller's transaction on a brand's database. */
-record OwnerMessageRepository(Session session, long now) {
+record OwnerMessageRepository(OwnerContactRepository ownerContactRepository, Session session, long now) {
     static final Duration TRIED_FOR = Duration.ofDays(14);
 
     /** Letters enter the installation's mail queue at this pace, so that a password link does not wait behind a whole recall. */
@@ -78,9 +80,8 @@ record OwnerMessageRepository(Session session, long now) {
                         "SELECT recipient FROM owner_contact WHERE id IN (?)",
                         rows.stream().map(Row::contact).toList())
                 .texts(session);
-        Map<Long, Contact> contacts = new OwnerContactRepository(session)
-                .where(Sql.of("recipient IN (?)", recipients)).stream()
-                        .collect(Collectors.toMap(Contact::id, contact -> contact));
+        Map<Long, Contact> contacts = ownerContactRepository.where(Sql.of("recipient IN (?)", recipients)).stream()
+                .collect(Collectors.toMap(Contact::id, contact -> contact));
         rows.addAll(due(Sql.of("AND contact_id IN (?)", contacts.keySet())));
         change(rows.stream().map(Row::id).toList(), Sql.of("due_at = ?", WorkKind.OWNER_MESSAGES.leaseEnd(now)));
 
@@ -140,6 +141,23 @@ record OwnerMessageRepository(Session session, long now) {
         if (!ids.isEmpty()) {
             Sql.of("UPDATE owner_message SET ? WHERE id IN (?)", assignments, ids)
                     .execute(session);
+        }
+    }
+
+    /** Holds what each {@link OwnerMessageRepository} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final OwnerContactRepository ownerContactRepository;
+        private final Session session;
+
+        @Inject
+        Factory(OwnerContactRepository ownerContactRepository, Session session) {
+            this.ownerContactRepository = ownerContactRepository;
+            this.session = session;
+        }
+
+        OwnerMessageRepository create(long now) {
+            return new OwnerMessageRepository(ownerContactRepository, session, now);
         }
     }
 }

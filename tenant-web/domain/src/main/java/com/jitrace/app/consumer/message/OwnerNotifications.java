@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.recall.RecallCoverage;
+import com.jitrace.app.supply.recall.RecallQueries;
 import com.jitrace.app.sync.projection.EntryCertified;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.ItemName;
@@ -16,7 +16,6 @@ import jakarta.inject.Inject;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Turns a brand's events into messages to owners, and erases the contacts of an ownership that has ended. */
 @ApplicationScoped
@@ -33,12 +32,21 @@ class OwnerNotifications implements Subscriber {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final SendingOwnerMessages sending;
+    private final OwnerContactRepository ownerContactRepository;
+    private final RecallQueries recallQueries;
 
     @Inject
-    OwnerNotifications(Databases databases, ReadModelQueries readModelQueries, SendingOwnerMessages sending) {
+    OwnerNotifications(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            SendingOwnerMessages sending,
+            OwnerContactRepository ownerContactRepository,
+            RecallQueries recallQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.sending = sending;
+        this.ownerContactRepository = ownerContactRepository;
+        this.recallQueries = recallQueries;
     }
 
     @Override
@@ -53,70 +61,57 @@ class OwnerNotifications implements Subscriber {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        return databases.of(brand, session -> {
-            if (Sql.of("SELECT EXISTS (SELECT 1 FROM owner_contact)").number(session) == 0) {
+        return databases.inTransaction(brand, () -> {
+            if (ownerContactRepository.hasAny()) {
                 return Result.DONE;
             }
             // the read model may be in the middle of a rebuild
             if (event.type().startsWith(ENTRY)
-                    && readModelQueries.cursor(session).height()
+                    && readModelQueries.cursor().height()
                             < event.as(EntryCertified.class).height()) {
                 return Result.TRY_LATER;
             }
-            react(session, event);
+            react(event);
             return Result.DONE;
         });
     }
 
-    private void react(Session session, StoredEvent event) {
+    private void react(StoredEvent event) {
         switch (event.type()) {
-            case RECALL -> tellOfRecalls(session, event.as(EntryCertified.class).blockTime());
+            case RECALL -> tellOfRecalls(event.as(EntryCertified.class).blockTime());
             case NEW_KEY ->
-                event.as(EntryCertified.class)
-                        .ranges()
-                        .forEach(item -> tell(session, Topic.Kind.NEW_KEY, event.key(), item));
+                event.as(EntryCertified.class).ranges().forEach(item -> tell(Topic.Kind.NEW_KEY, event.key(), item));
             case DISPUTE ->
-                event.as(EntryCertified.class)
-                        .ranges()
-                        .forEach(item -> tell(session, Topic.Kind.DISPUTE, event.key(), item));
+                event.as(EntryCertified.class).ranges().forEach(item -> tell(Topic.Kind.DISPUTE, event.key(), item));
             case ServiceRecorded.TYPE ->
                 tell(
-                        session,
                         Topic.Kind.SERVICE,
                         event.key(),
                         event.as(ServiceRecorded.class).item());
             case OwnersRecordsLost.TYPE ->
-                sending.add(
-                        session,
-                        new Topic(Topic.Kind.RESTORE, event.key()),
-                        new OwnerContactRepository(session).audience(Sql.of("TRUE")));
+                sending.add(new Topic(Topic.Kind.RESTORE, event.key()), ownerContactRepository.everyone());
             case TakerReady.TYPE -> {
                 TakerReady ready = event.as(TakerReady.class);
-                tell(session, Topic.Kind.TAKER_READY, Long.toString(ready.notAfter()), ready.item());
+                tell(Topic.Kind.TAKER_READY, Long.toString(ready.notAfter()), ready.item());
             }
             default ->
                 event.as(EntryCertified.class)
                         .ranges()
-                        .forEach(item -> new OwnerContactRepository(session).eraseOfFormerOwners(ItemName.parse(item)));
+                        .forEach(item -> ownerContactRepository.eraseOfFormerOwners(ItemName.parse(item)));
         }
     }
 
-    private void tell(Session session, Topic.Kind kind, String topic, String item) {
-        sending.add(
-                session,
-                new Topic(kind, topic),
-                new OwnerContactRepository(session).audience(OwnerContactRepository.about(ItemName.parse(item))));
+    private void tell(Topic.Kind kind, String topic, String item) {
+        sending.add(new Topic(kind, topic), ownerContactRepository.audienceOfItem(item));
     }
 
-    private void tellOfRecalls(Session session, long blockTime) {
-        for (RecallCoverage recall : RecallCoverage.read(readModelQueries, session, flag -> flag.blockTime() == blockTime)) {
+    private void tellOfRecalls(long blockTime) {
+        for (RecallCoverage recall : recallQueries.coverages(readModelQueries, flag -> flag.blockTime() == blockTime)) {
             sending.add(
-                    session,
                     Topic.of(recall),
-                    new OwnerContactRepository(session)
-                            .audience(Sql.of("ref IN (?)", recall.items().keySet())).stream()
-                                    .filter(target -> recall.covers(target.item()))
-                                    .toList());
+                    ownerContactRepository.audienceOfBatches(recall.items()).stream()
+                            .filter(target -> recall.covers(target.item()))
+                            .toList());
         }
     }
 }

@@ -4,14 +4,11 @@ import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.push.PushAddress;
 import com.jitrace.app.consumer.push.PushSender;
-import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import org.hibernate.Session;
 
 /**
  * Moves an owner's messages to the subscription with which a browser has replaced its earlier one. The owner's key is locked then, so the earlier
@@ -24,12 +21,18 @@ public class RenewingPushAddresses {
     private final Databases databases;
     private final BatchOwnerRepository batchOwnerRepository;
     private final PushSender push;
+    private final OwnerContactRepository ownerContactRepository;
 
     @Inject
-    RenewingPushAddresses(Databases databases, BatchOwnerRepository batchOwnerRepository, PushSender push) {
+    RenewingPushAddresses(
+            Databases databases,
+            BatchOwnerRepository batchOwnerRepository,
+            PushSender push,
+            OwnerContactRepository ownerContactRepository) {
         this.databases = databases;
         this.batchOwnerRepository = batchOwnerRepository;
         this.push = push;
+        this.ownerContactRepository = ownerContactRepository;
     }
 
     /**
@@ -47,27 +50,7 @@ public class RenewingPushAddresses {
         return OwnerAnswer.of(batches.stream()
                 .flatMap(ref -> batchOwnerRepository.owner(ref).stream())
                 .distinct()
-                .mapToInt(brand -> databases.of(brand, session -> move(session, earlier, renewed)))
+                .mapToInt(brand -> databases.inTransaction(brand, () -> ownerContactRepository.move(earlier, renewed)))
                 .sum());
-    }
-
-    private static int move(Session session, String earlier, String renewed) {
-        OwnerContactRepository rows = new OwnerContactRepository(session);
-        String recipient = Secrets.sha256(renewed);
-        List<Contact> contacts = rows.where(Sql.of("medium = 'PUSH' AND recipient = ?", Secrets.sha256(earlier)));
-        for (Contact contact : contacts) {
-            if (rows.where(Sql.of("? AND recipient = ?", OwnerContactRepository.about(contact.item()), recipient))
-                    .isEmpty()) {
-                Sql.of(
-                                "UPDATE owner_contact SET address = ?, recipient = ? WHERE id = ?",
-                                renewed,
-                                recipient,
-                                contact.id())
-                        .execute(session);
-            } else {
-                rows.erase(List.of(contact.id()));
-            }
-        }
-        return contacts.size();
     }
 }

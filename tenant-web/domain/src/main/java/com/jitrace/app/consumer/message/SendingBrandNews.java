@@ -3,8 +3,8 @@ package com.jitrace.app.consumer.message;
 import com.jitrace.app.consumer.service.CareRefusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.suspension.Suspension;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.suspension.SuspensionQueries;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -12,7 +12,6 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Lets a brand write to the owners who chose to get its news. */
 @ApplicationScoped
@@ -29,21 +28,34 @@ public class SendingBrandNews {
 
     private final UnitOfWork unitOfWork;
     private final SendingOwnerMessages sending;
+    private final BrandNewsRepository brandNewsRepository;
+    private final OwnerContactRepository ownerContactRepository;
+    private final OwnerMessageQueries ownerMessageQueries;
+    private final SuspensionQueries suspensionQueries;
 
     @Inject
-    SendingBrandNews(UnitOfWork unitOfWork, SendingOwnerMessages sending) {
+    SendingBrandNews(
+            UnitOfWork unitOfWork,
+            SendingOwnerMessages sending,
+            BrandNewsRepository brandNewsRepository,
+            OwnerContactRepository ownerContactRepository,
+            OwnerMessageQueries ownerMessageQueries,
+            SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
         this.sending = sending;
+        this.brandNewsRepository = brandNewsRepository;
+        this.ownerContactRepository = ownerContactRepository;
+        this.ownerMessageQueries = ownerMessageQueries;
+        this.suspensionQueries = suspensionQueries;
     }
 
     public List<BrandNews> newest() {
-        return unitOfWork.inOwnDatabase(session -> BrandNews.newest(session, Sql.of("TRUE")));
+        return unitOfWork.inTransaction(() -> brandNewsRepository.newest());
     }
 
     /** The phones and mail addresses that want news. */
     public long subscribers() {
-        return unitOfWork.inOwnDatabase(
-                Sql.of("SELECT COUNT(DISTINCT recipient) FROM owner_contact WHERE confirmed AND news")::number);
+        return unitOfWork.inTransaction(() -> ownerContactRepository.countSubscribers());
     }
 
     /** The same news again within a week is not sent twice. */
@@ -54,46 +66,30 @@ public class SendingBrandNews {
                 || draft.text().length() > TEXT_CHARACTERS_MAX) {
             return Optional.of(CareRefusal.NEWS_WORDS);
         }
-        return unitOfWork.inOwnDatabase(
-                session -> Suspension.isInForce(session) ? Optional.of(CareRefusal.SUSPENDED) : queue(session, draft));
+        return unitOfWork.inTransaction(
+                () -> suspensionQueries.isInForce() ? Optional.of(CareRefusal.SUSPENDED) : queue(draft));
     }
 
-    private Optional<CareRefusal> queue(Session session, NewsDraft draft) {
-        String product = Sql.ascii(draft.product().orElse("").strip());
+    private Optional<CareRefusal> queue(NewsDraft draft) {
+        String product = AsciiColumn.searchValue(draft.product().orElse("").strip());
         String language = draft.language().map(Language::stored).orElse("");
         List<String> content =
                 List.of(product, language, draft.title().strip(), draft.text().strip());
-        List<List<String>> lately = Sql.of(
-                        "SELECT product_id, language, title, words FROM brand_news WHERE sent_at > ? FOR UPDATE",
-                        unitOfWork.now() - Duration.ofDays(7).toMillis())
-                .list(session, row -> List.of(row.getString(1), row.getString(2), row.getString(3), row.getString(4)));
+        List<List<String>> lately = brandNewsRepository.lockSentSince(
+                unitOfWork.now() - Duration.ofDays(7).toMillis());
         if (lately.contains(content)) {
             return Optional.empty();
         } else if (lately.size() >= NEWS_A_WEEK_MAX) {
             return Optional.of(CareRefusal.NEWS_TOO_OFTEN);
         }
-        List<OwnerMessageRepository.Target> audience = new OwnerContactRepository(session)
-                .audience(Sql.of("news")
-                        .andIf(
-                                draft.product().isPresent(),
-                                "ref IN (SELECT b.ref FROM rm_batch b WHERE b.product_id = ?)",
-                                product)
-                        .andIf(!language.isEmpty(), "language = ?", language));
+        List<OwnerMessageRepository.Target> audience =
+                ownerMessageQueries.newsAudience(draft.product(), product, language);
         if (audience.isEmpty()) {
             return Optional.of(CareRefusal.NO_AUDIENCE);
         }
         String id = unitOfWork.newId();
-        Sql.of(
-                        "INSERT INTO brand_news (id, product_id, language, title, words, recipients, sent_at) VALUES (?, ?, ?, ?)",
-                        id,
-                        content,
-                        audience.stream()
-                                .map(OwnerMessageRepository.Target::recipient)
-                                .distinct()
-                                .count(),
-                        unitOfWork.now())
-                .execute(session);
-        sending.add(session, new Topic(Topic.Kind.NEWS, id), audience);
+        brandNewsRepository.insert(id, content, audience, unitOfWork.now());
+        sending.add(new Topic(Topic.Kind.NEWS, id), audience);
         return Optional.empty();
     }
 }

@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.hibernate.Session;
 
 /** Sends the messages that are due. Brands take turns, a few hundred messages at a time. */
 @ApplicationScoped
@@ -29,6 +27,8 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
     private final OwnerMail mail;
     private final Clock clock;
     private final WorkRunner runner;
+    private final OwnerContactRepository ownerContactRepository;
+    private final OwnerMessageRepository.Factory ownerMessageRepositoryFactory;
 
     @Inject
     SendingOwnerMessages(
@@ -37,13 +37,17 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
             PushSender push,
             OwnerMail mail,
             Clock clock,
-            WorkRunner runner) {
+            WorkRunner runner,
+            OwnerContactRepository ownerContactRepository,
+            OwnerMessageRepository.Factory ownerMessageRepositoryFactory) {
         this.databases = databases;
         this.wording = wording;
         this.push = push;
         this.mail = mail;
         this.clock = clock;
         this.runner = runner;
+        this.ownerContactRepository = ownerContactRepository;
+        this.ownerMessageRepositoryFactory = ownerMessageRepositoryFactory;
     }
 
     @Override
@@ -53,7 +57,7 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
 
     @Override
     public Schedule schedule(OrganisationId brand) {
-        return (session, look) -> new OwnerMessageRepository(session, look.now()).firstDueAt();
+        return look -> ownerMessageRepositoryFactory.create(look.now()).firstDueAt();
     }
 
     @Override
@@ -62,9 +66,9 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
     }
 
     /** Queues messages in the caller's transaction, and begins to send after its commit. */
-    void add(Session session, Topic topic, List<OwnerMessageRepository.Target> audience) {
+    void add(Topic topic, List<OwnerMessageRepository.Target> audience) {
         if (!audience.isEmpty()) {
-            rows(session).add(topic, audience);
+            rows().add(topic, audience);
             runner.wakeAfterCommit(kind());
         }
     }
@@ -72,21 +76,21 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
     @Override
     public NextTurn takeTurn(Turn turn) {
         OrganisationId brand = turn.organisation();
-        List<DueMessage> due = databases.of(brand, session -> rows(session).take());
+        List<DueMessage> due = databases.inTransaction(brand, () -> rows().take());
         List<WordedMessage> worded = wording.word(brand, due);
         List<WordedMessage> letters = mail.isOpen() ? by(Contact.Medium.MAIL, worded) : List.of();
         if (!letters.isEmpty()) {
             mail.send(letters);
         }
         Map<PushOutcome, List<DueMessage>> pushed = push(by(Contact.Medium.PUSH, worded));
-        boolean more = databases.of(brand, session -> {
-            OwnerMessageRepository rows = rows(session);
+        boolean more = databases.inTransaction(brand, () -> {
+            OwnerMessageRepository rows = rows();
             // also those without words: a recall is missing for a while when the read model is rebuilt
             rows.tryLater(due);
             rows.end(letters.stream().map(WordedMessage::due).toList(), OwnerMessageRepository.State.MAILED);
             rows.end(pushed.getOrDefault(PushOutcome.ACCEPTED, List.of()), OwnerMessageRepository.State.PUSHED);
             rows.end(pushed.getOrDefault(PushOutcome.REFUSED, List.of()), OwnerMessageRepository.State.FAILED);
-            eraseGone(session, pushed.getOrDefault(PushOutcome.GONE, List.of()));
+            eraseGone(pushed.getOrDefault(PushOutcome.GONE, List.of()));
             return rows.firstDueAt() <= rows.now();
         });
         return NextTurn.atOnceIf(more);
@@ -101,15 +105,10 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
                         outcomes::get, Collectors.mapping(i -> messages.get(i).due(), Collectors.toList())));
     }
 
-    private void eraseGone(Session session, List<DueMessage> gone) {
+    private void eraseGone(List<DueMessage> gone) {
         if (!gone.isEmpty()) {
-            rows(session).end(gone, OwnerMessageRepository.State.FAILED);
-            Sql.of(
-                            "DELETE FROM owner_contact WHERE recipient IN (?)",
-                            gone.stream()
-                                    .map(message -> message.to().recipient())
-                                    .toList())
-                    .execute(session);
+            rows().end(gone, OwnerMessageRepository.State.FAILED);
+            ownerContactRepository.deleteRecipients(gone);
         }
     }
 
@@ -119,7 +118,7 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
                 .toList();
     }
 
-    private OwnerMessageRepository rows(Session session) {
-        return new OwnerMessageRepository(session, clock.millis());
+    private OwnerMessageRepository rows() {
+        return ownerMessageRepositoryFactory.create(clock.millis());
     }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.hibernate.Session;
 
 /** Lets an owner say where messages about an item go. The owner's key signs each request (docs/protect/owner-messages.md). */
 @ApplicationScoped
@@ -27,12 +28,24 @@ public class SubscribingOwners {
     private final UnitOfWork unitOfWork;
     private final PushSender push;
     private final OwnerMail mail;
+    private final Session session;
+    private final OwnerContactRepository ownerContactRepository;
+    private final OwnerInboxRepository ownerInboxRepository;
 
     @Inject
-    SubscribingOwners(UnitOfWork unitOfWork, PushSender push, OwnerMail mail) {
+    SubscribingOwners(
+            UnitOfWork unitOfWork,
+            PushSender push,
+            OwnerMail mail,
+            Session session,
+            OwnerContactRepository ownerContactRepository,
+            OwnerInboxRepository ownerInboxRepository) {
         this.unitOfWork = unitOfWork;
         this.push = push;
         this.mail = mail;
+        this.session = session;
+        this.ownerContactRepository = ownerContactRepository;
+        this.ownerInboxRepository = ownerInboxRepository;
     }
 
     public OwnerAnswer<MessageChoices> read(OwnableItem item, OwnerRequest request) {
@@ -107,7 +120,7 @@ public class SubscribingOwners {
             return OwnerRefusal.WORDS.answer();
         }
         return item.askedBy(act, request, OwnerRequest.VALID_MAX).then(owner -> {
-            unitOfWork.inDatabaseOf(item.issued().brand(), session -> {
+            unitOfWork.inDatabaseOf(item.issued().brand(), () -> {
                 change.execute(session);
                 return true;
             });
@@ -117,24 +130,21 @@ public class SubscribingOwners {
 
     private Contact add(
             OwnableItem item, Contact.Medium medium, String address, OwnerRequest request, Language language) {
-        return unitOfWork.inDatabaseOf(item.issued().brand(), session -> {
-            OwnerContactRepository rows = new OwnerContactRepository(session);
-            Contact added =
-                    rows.add(item, medium, address, Secrets.sha256(request.subject()), language, unitOfWork.newId());
-            rows.keepNewest(item.name(), medium, medium == Contact.Medium.PUSH ? PHONES_MAX : 1);
+        return unitOfWork.inDatabaseOf(item.issued().brand(), () -> {
+            Contact added = ownerContactRepository.add(
+                    item, medium, address, Secrets.sha256(request.subject()), language, unitOfWork.newId());
+            ownerContactRepository.keepNewest(item.name(), medium, medium == Contact.Medium.PUSH ? PHONES_MAX : 1);
             return added;
         });
     }
 
     private OwnerAnswer<MessageChoices> choices(OwnableItem item) {
-        return unitOfWork.readDatabaseOf(item.issued().brand(), session -> {
-            List<Contact> contacts = new OwnerContactRepository(session).where(OwnerContactRepository.about(item.name()));
+        return unitOfWork.readDatabaseOf(item.issued().brand(), () -> {
+            List<Contact> contacts = ownerContactRepository.ofItem(item.name());
             Optional<Contact> mailbox = contacts.stream()
                     .filter(contact -> contact.medium() == Contact.Medium.MAIL)
                     .findFirst();
-            Sql received = Sql.of(
-                    "id IN (SELECT topic FROM owner_message WHERE kind = 'NEWS' AND contact_id IN (?))",
-                    contacts.stream().map(Contact::id).toList());
+
             return OwnerAnswer.of(new MessageChoices(
                     contacts.stream()
                             .filter(contact -> contact.medium() == Contact.Medium.PUSH)
@@ -144,7 +154,7 @@ public class SubscribingOwners {
                     mailbox.filter(Contact::confirmed).isPresent(),
                     mail.isOpen(),
                     contacts.stream().anyMatch(Contact::news),
-                    BrandNews.newest(session, received)));
+                    ownerInboxRepository.newsSentTo(contacts)));
         });
     }
 }

@@ -3,17 +3,21 @@ package com.jitrace.app.consumer.ownership;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.hibernate.Session;
 
 /** Who may register an item, where its hidden code alone does not decide. Use it within {@link OwnerRelay#alone}. */
 public final class ClaimRightRepository {
-    private final Session session;
+
     private final OwnableItem item;
+    private final Session session;
 
     public ClaimRightRepository(Session session, OwnableItem item) {
         this.session = session;
+
         this.item = item;
     }
 
@@ -84,5 +88,20 @@ public final class ClaimRightRepository {
 
     private static String hash(String code) {
         return Hash.over(code.getBytes(StandardCharsets.UTF_8)).hex();
+    }
+
+    /** Holds what each {@link ClaimRightRepository} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final Session session;
+
+        @Inject
+        Factory(Session session) {
+            this.session = session;
+        }
+
+        public ClaimRightRepository create(OwnableItem item) {
+            return new ClaimRightRepository(session, item);
+        }
     }
 }

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.hibernate.Session;
 
 /** Gives an item its first owner: the person who has its hidden code, the code on the shop's receipt, or the brand's permission. */
 @ApplicationScoped
@@ -35,13 +34,26 @@ public class ClaimingItems {
     private final CodeLookup codes;
     private final Commitments commitments;
     private final Events events;
+    private final ClaimRightRepository.Factory claimRightRepositoryFactory;
+    private final CheckHistoryRepository checkHistoryRepository;
+    private final ArrivalQueries.Factory arrivalQueriesFactory;
 
     @Inject
-    ClaimingItems(OwnerRelay relay, CodeLookup codes, Commitments commitments, Events events) {
+    ClaimingItems(
+            OwnerRelay relay,
+            CodeLookup codes,
+            Commitments commitments,
+            Events events,
+            ClaimRightRepository.Factory claimRightRepositoryFactory,
+            CheckHistoryRepository checkHistoryRepository,
+            ArrivalQueries.Factory arrivalQueriesFactory) {
         this.relay = relay;
         this.codes = codes;
         this.commitments = commitments;
         this.events = events;
+        this.claimRightRepositoryFactory = claimRightRepositoryFactory;
+        this.checkHistoryRepository = checkHistoryRepository;
+        this.arrivalQueriesFactory = arrivalQueriesFactory;
     }
 
     /** Why no claim of this item can succeed. A recall is no reason: the owner is the one whom it must reach. */
@@ -59,7 +71,7 @@ public class ClaimingItems {
 
     /** Changes nothing; the caller limits wrong attempts. */
     public OwnerAnswer<OwnableItem> checkHiddenCode(OwnableItem item, String typed) {
-        return relay.read(item, session -> codes.isHiddenCode(session, item.issued(), typed))
+        return relay.read(item, () -> codes.isHiddenCode(item.issued(), typed))
                 ? OwnerAnswer.of(item)
                 : OwnerRefusal.HIDDEN_CODE.answer();
     }
@@ -92,34 +104,31 @@ public class ClaimingItems {
         Optional<Purchase> buyersWord = purchase.filter(said -> !sold);
         return relay.alone(
                 item,
-                session -> refusal(session, item, secret, key, buyersWord)
+                () -> refusal(item, secret, key, buyersWord)
                         .map(OwnerRefusal::<Long>answer)
                         .orElseGet(() -> relay.carry(
-                                session,
                                 item,
                                 claim,
                                 () -> buyersWord
-                                        .map(said -> List.<Statement>of(observed(session, item, said), claim))
+                                        .map(said -> List.<Statement>of(observed(item, said), claim))
                                         .orElse(List.of(claim)))));
     }
 
     /** A registration that contradicts the record stays off the chain, so that the item on record can still be shipped and sold. */
-    private Optional<OwnerRefusal> refusal(
-            Session session, OwnableItem item, String secret, String key, Optional<Purchase> buyersWord) {
-        ClaimRightRepository rights = new ClaimRightRepository(session, item);
+    private Optional<OwnerRefusal> refusal(OwnableItem item, String secret, String key, Optional<Purchase> buyersWord) {
+        ClaimRightRepository rights = claimRightRepositoryFactory.create(item);
         if (rights.isGranted(key) || rights.isReceipt(secret)) {
             return Optional.empty();
         } else if (RECEIPT_CODE.matcher(secret).matches()) {
             return Optional.of(OwnerRefusal.RECEIPT_ENDED);
-        } else if (!codes.isHiddenCode(session, item.issued(), secret)) {
+        } else if (!codes.isHiddenCode(item.issued(), secret)) {
             return Optional.of(OwnerRefusal.HIDDEN_CODE);
         }
         Optional<RegisteredFarAway> contradiction =
                 buyersWord.flatMap(said -> RegisteredFarAway.of(item.checked(), item.sequence(), said.region()));
-        contradiction.ifPresent(far -> events.publish(session, far));
+        contradiction.ifPresent(far -> events.publish(far));
         if (contradiction
-                .filter(far ->
-                        far.missing() || isPlaceKnown(session, item.checked().way()))
+                .filter(far -> far.missing() || isPlaceKnown(item.checked().way()))
                 .isPresent()) {
             rights.noteCodeKnown();
             return Optional.of(OwnerRefusal.CONTRADICTS_RECORD);
@@ -128,43 +137,39 @@ public class ClaimingItems {
         if (refusal.isEmpty() && contradiction.isEmpty()) {
             RegisteredAfterFarCheck.of(
                             item,
-                            new CheckHistoryRepository(session)
-                                    .of(item.issued().ref(), item.issued().index(), item.now()))
-                    .ifPresent(registered -> events.publish(session, registered));
+                            checkHistoryRepository.of(
+                                    item.issued().ref(), item.issued().index(), item.now()))
+                    .ifPresent(registered -> events.publish(registered));
         }
         return refusal;
     }
 
     /** A brand without markets, or a partner that records nothing, may have sent the item anywhere. Distance then only alerts the brand. */
-    private static boolean isPlaceKnown(Session session, ItemWay way) {
+    private boolean isPlaceKnown(ItemWay way) {
         return !way.territory().isEmpty()
-                && ArrivalQueries.silentAmong(session, List.of(way.holder())).isEmpty();
+                && arrivalQueriesFactory.silentAmong(List.of(way.holder())).isEmpty();
     }
 
     /** Alerts the brand if this is the hidden code of an item that it has not released. */
     public void noteIfUnreleased(OwnableItem item, String typed) {
         if (item.verdict().state() == State.NOT_RELEASED
                 && checkHiddenCode(item, typed) instanceof OwnerAnswer.Granted) {
-            relay.alone(item, session -> {
-                new ClaimRightRepository(session, item).noteCodeKnown();
-                events.publish(
-                        session,
-                        new RegisteredUnreleased(
-                                item.issued().ref(),
-                                item.issued().index(),
-                                item.issued().productId()));
+            relay.alone(item, () -> {
+                claimRightRepositoryFactory.create(item).noteCodeKnown();
+                events.publish(new RegisteredUnreleased(
+                        item.issued().ref(),
+                        item.issued().index(),
+                        item.issued().productId()));
                 return true;
             });
         }
     }
 
     /** A claim has no place. An observation in the same batch has one, and each released validator accepts it. */
-    private Observe observed(Session session, OwnableItem item, Purchase purchase) {
-        String opening = commitments.createCommitment(
-                session,
-                CanonicalJson.EMPTY
-                        .with("city", purchase.publicCity().orElseThrow())
-                        .with("day", purchase.day().toString()));
+    private Observe observed(OwnableItem item, Purchase purchase) {
+        String opening = commitments.createCommitment(CanonicalJson.EMPTY
+                .with("city", purchase.publicCity().orElseThrow())
+                .with("day", purchase.day().toString()));
         Place place = new Place(purchase.region().substring(0, 2), purchase.region(), Optional.of(opening));
         return new Observe(
                 Goods.items(item.issued().ref(), Ranges.ofIndices(item.issued().index())),

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** The brand's side of a recovery: it announces the new key on the chain, or declines. Two operators stand in for a brand that has left. */
 @ApplicationScoped
@@ -31,15 +32,28 @@ public class DecidingRecoveries {
     private final Sponsors sponsors;
     private final OwnableItems items;
     private final OwnerRelay relay;
+    private final Session session;
+    private final OwnerRecoveryRepository ownerRecoveryRepository;
+    private final OwnershipQueries ownershipQueries;
 
     @Inject
     DecidingRecoveries(
-            UnitOfWork unitOfWork, LeftBrands left, Sponsors sponsors, OwnableItems items, OwnerRelay relay) {
+            UnitOfWork unitOfWork,
+            LeftBrands left,
+            Sponsors sponsors,
+            OwnableItems items,
+            OwnerRelay relay,
+            Session session,
+            OwnerRecoveryRepository ownerRecoveryRepository,
+            OwnershipQueries ownershipQueries) {
         this.unitOfWork = unitOfWork;
         this.left = left;
         this.sponsors = sponsors;
         this.items = items;
         this.relay = relay;
+        this.session = session;
+        this.ownerRecoveryRepository = ownerRecoveryRepository;
+        this.ownershipQueries = ownershipQueries;
     }
 
     /** The oldest cases that wait for a decision, then the newest others. */
@@ -55,7 +69,7 @@ public class DecidingRecoveries {
         if (unitOfWork.user().has(Role.OPERATOR)) {
             return files(Sql.of("decision = 'ASKED' LIMIT ?", ROWS_MAX)).count();
         }
-        return unitOfWork.inOwnDatabase(Sql.of("SELECT COUNT(*) FROM owner_recovery WHERE decision = 'ASKED'")::number);
+        return unitOfWork.inTransaction(() -> ownerRecoveryRepository.countOpen());
     }
 
     private Stream<CaseFile> files(Sql condition) {
@@ -68,9 +82,10 @@ public class DecidingRecoveries {
     }
 
     private Stream<CaseFile> files(OrganisationId brand, Sql condition) {
-        return unitOfWork.inDatabaseOf(brand, session -> RecoveryCase.where(session, condition)).stream()
+        return unitOfWork.inDatabaseOf(brand, () -> ownerRecoveryRepository.where(condition)).stream()
                 .flatMap(one -> items.find(one.code()).stream()
-                        .map(item -> new CaseFile(one, item, relay.read(item, session -> one.stage(session, item)))));
+                        .map(item ->
+                                new CaseFile(one, item, relay.read(item, () -> one.stage(ownershipQueries, item)))));
     }
 
     public OwnerAnswer<RecoveryCase.Stage> decide(String id, boolean announce) {
@@ -97,11 +112,11 @@ public class DecidingRecoveries {
         RecoveryCase.Stage decision = announce ? RecoveryCase.Stage.ANNOUNCED : RecoveryCase.Stage.DECLINED;
         RecoveryNotice notice =
                 new RecoveryNotice(item.name(), file.get().request().key(), Optional.empty());
-        return relay.alone(item, session -> {
-            if (RecoveryCase.where(session, undecided).isEmpty()) {
+        return relay.alone(item, () -> {
+            if (ownerRecoveryRepository.where(undecided).isEmpty()) {
                 return OwnerRefusal.NOTHING_TO_DO.answer();
             }
-            long outboxId = announce ? relay.announce(session, item, who, notice) : 0;
+            long outboxId = announce ? relay.announce(item, who, notice) : 0;
             Sql.of(
                             "UPDATE owner_recovery SET decision = ?, outbox_id = ?, words = '' WHERE ?",
                             decision.name(),
@@ -114,7 +129,7 @@ public class DecidingRecoveries {
 
     /** Notes the first operator's yes; true for that of another person. */
     private boolean isSecond(SignedIn operator, OwnableItem item, Sql undecided) {
-        List<String> first = relay.alone(item, session -> {
+        List<String> first = relay.alone(item, () -> {
             Sql.of(
                             "UPDATE owner_recovery SET first_operator = ? WHERE first_operator = '' AND ?",
                             operator.accountId(),

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.Owner;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -15,32 +15,42 @@ public class ErasingOwnerWords {
     static final String PURCHASE = "purchase";
 
     private final OwnerRelay relay;
-    private final Commitments commitments;
+
+    private final Session session;
+    private final OwnerLinkRepository ownerLinkRepository;
+    private final OpeningRepository openingRepository;
 
     @Inject
-    ErasingOwnerWords(OwnerRelay relay, Commitments commitments) {
+    ErasingOwnerWords(
+            OwnerRelay relay,
+            Session session,
+            OwnerLinkRepository ownerLinkRepository,
+            OpeningRepository openingRepository) {
         this.relay = relay;
-        this.commitments = commitments;
+
+        this.session = session;
+        this.ownerLinkRepository = ownerLinkRepository;
+        this.openingRepository = openingRepository;
     }
 
     /** Gives the number of purchases concerned. */
     public OwnerAnswer<Integer> erase(OwnableItem item, OwnerRequest request) {
         if (request.subject().equals(PURCHASE)) {
             return item.askedByBuyer("erase", request)
-                    .then(claim -> relay.alone(item, session -> erasePurchases(session, item, claim.leafIndex())));
+                    .then(claim -> relay.alone(item, () -> erasePurchases(item, claim.leafIndex())));
         }
         return item.askedBy("erase", request, OwnerRequest.VALID_MAX)
-                .then(owner -> relay.alone(item, session -> {
-                    ShowingOwnership.endAll(session, item);
-                    return erasePurchases(session, item, Long.MAX_VALUE);
+                .then(owner -> relay.alone(item, () -> {
+                    ownerLinkRepository.endAll(item);
+                    return erasePurchases(item, Long.MAX_VALUE);
                 }));
     }
 
-    private OwnerAnswer<Integer> erasePurchases(Session session, OwnableItem item, long beforeLeaf) {
+    private OwnerAnswer<Integer> erasePurchases(OwnableItem item, long beforeLeaf) {
         List<ItemEvent> purchases = Owner.purchases(item.verdict().events()).stream()
                 .filter(event -> event.leafIndex() < beforeLeaf)
                 .toList();
-        purchases.forEach(event -> commitments.opening(session, event.opening()).ifPresent(session::remove));
+        purchases.forEach(event -> openingRepository.find(event.opening()).ifPresent(session::remove));
         return OwnerAnswer.of(purchases.size());
     }
 }

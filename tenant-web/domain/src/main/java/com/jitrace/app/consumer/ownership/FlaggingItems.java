@@ -24,8 +24,7 @@ public class FlaggingItems {
         return item.signedByOwner(
                         Tag.OWNER.before(OwnersWord.signed(item.chain(), kind, item.name(), item.sequence())), sig)
                 .then(owner -> fits(kind, owner)
-                        ? relay.alone(
-                                item, session -> relay.carry(session, item, new OwnersWord(kind, item.name(), sig)))
+                        ? relay.alone(item, () -> relay.carry(item, new OwnersWord(kind, item.name(), sig)))
                         : OwnerRefusal.NOTHING_TO_DO.answer());
     }
 

@@ -1,7 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.chain.entry.Transfer;
 import com.jitrace.chain.merkle.Hash;
@@ -9,8 +8,6 @@ import com.jitrace.chain.merkle.Tag;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
-import java.util.Optional;
-import org.hibernate.Session;
 
 /**
  * Brings an owner's offer and a taker's acceptance together. The acceptance names the offer's content and not its signature, so the owner can sign
@@ -32,11 +29,19 @@ public class HandingOn {
 
     private final OwnerRelay relay;
     private final Events events;
+    private final OwnerLinkRepository ownerLinkRepository;
+    private final OwnerOfferRepository ownerOfferRepository;
 
     @Inject
-    HandingOn(OwnerRelay relay, Events events) {
+    HandingOn(
+            OwnerRelay relay,
+            Events events,
+            OwnerLinkRepository ownerLinkRepository,
+            OwnerOfferRepository ownerOfferRepository) {
         this.relay = relay;
         this.events = events;
+        this.ownerLinkRepository = ownerLinkRepository;
+        this.ownerOfferRepository = ownerOfferRepository;
     }
 
     /**
@@ -58,15 +63,9 @@ public class HandingOn {
                         : item.signedByOwner(offered(item, request.subject(), request.notAfter()), presentSig))
                 .then(owner -> relay.alone(
                         item,
-                        session -> drop(session, item, owner).then(free -> {
-                            Sql.of(
-                                            "INSERT INTO owner_offer (item, owner_sequence, invite, not_after, offer_sig) VALUES (?, ?, ?, ?, ?)",
-                                            item.id(),
-                                            item.sequence(),
-                                            request.subject(),
-                                            request.notAfter(),
-                                            presentSig)
-                                    .execute(session);
+                        () -> drop(item, owner).then(free -> {
+                            ownerOfferRepository.insert(
+                                    item.id(), item.sequence(), request.subject(), request.notAfter(), presentSig);
                             return OwnerAnswer.of(owner);
                         })));
     }
@@ -74,44 +73,38 @@ public class HandingOn {
     /** Ends an invitation that is not signed yet. A present ends only by the entry {@code withdraw}. */
     public OwnerAnswer<Owner> cancel(OwnableItem item, OwnerRequest request) {
         return item.askedBy("cancel", request, OwnerRequest.VALID_MAX)
-                .then(owner -> relay.alone(item, session -> drop(session, item, owner)));
+                .then(owner -> relay.alone(item, () -> drop(item, owner)));
     }
 
-    private static OwnerAnswer<Owner> drop(Session session, OwnableItem item, Owner owner) {
-        if (open(session, item).filter(OpenOffer::isPresent).isPresent()) {
+    private OwnerAnswer<Owner> drop(OwnableItem item, Owner owner) {
+        if (ownerOfferRepository.findOpen(item).filter(OpenOffer::isPresent).isPresent()) {
             return OwnerRefusal.PRESENT_OPEN.answer();
         }
-        Sql.of("DELETE FROM owner_offer WHERE item = ?", item.id()).execute(session);
+        ownerOfferRepository.delete(item.id());
         return OwnerAnswer.of(owner);
     }
 
     public OwnerAnswer<OpenOffer> find(OwnableItem item, String invite) {
-        return relay.read(item, session -> open(session, item, invite));
+        return relay.read(item, () -> open(item, invite));
     }
 
     /** The first taker holds the place; a present is handed over at once. Gives the owner sequence after the hand-over. */
     public OwnerAnswer<Long> accept(OwnableItem item, String invite, Acceptance taker) {
         return relay.alone(
                 item,
-                session -> open(session, item, invite).then(offer -> {
+                () -> open(item, invite).then(offer -> {
                     if (!isSound(item, offer, taker)) {
                         return OwnerRefusal.SIGNATURE.answer();
                     } else if (!offer.taker().key().isEmpty()
                             && !offer.taker().key().equals(taker.key())) {
                         return OwnerRefusal.OFFER_TAKEN.answer();
                     }
-                    Sql.of(
-                                    "UPDATE owner_offer SET taker_key = ?, by_invite = ?, by_taker = ? WHERE item = ?",
-                                    taker.key(),
-                                    taker.byInvite(),
-                                    taker.byTaker(),
-                                    item.id())
-                            .execute(session);
+                    ownerOfferRepository.setTaker(taker, item.id());
                     if (!offer.isPresent()) {
-                        events.publish(session, new TakerReady(item.id(), offer.notAfter()));
+                        events.publish(new TakerReady(item.id(), offer.notAfter()));
                     }
                     return offer.isPresent()
-                            ? transfer(session, item, offer, offer.sig(), taker)
+                            ? transfer(item, offer, offer.sig(), taker)
                             : OwnerAnswer.of(item.sequence() + 1);
                 }));
     }
@@ -120,18 +113,16 @@ public class HandingOn {
     public OwnerAnswer<Long> handOver(OwnableItem item, String invite, String takerKey, String sig) {
         return relay.alone(
                 item,
-                session -> open(session, item, invite)
+                () -> open(item, invite)
                         .then(offer ->
                                 takerKey.isEmpty() || !offer.taker().key().equals(takerKey)
                                         ? OwnerRefusal.OFFER_TAKEN.answer()
                                         : item.signedByOwner(offered(item, invite, offer.notAfter()), sig)
-                                                .then(owner -> transfer(session, item, offer, sig, offer.taker()))));
+                                                .then(owner -> transfer(item, offer, sig, offer.taker()))));
     }
 
-    private OwnerAnswer<Long> transfer(
-            Session session, OwnableItem item, OpenOffer offer, String sig, Acceptance taker) {
+    private OwnerAnswer<Long> transfer(OwnableItem item, OpenOffer offer, String sig, Acceptance taker) {
         return relay.carry(
-                        session,
                         item,
                         new Transfer(
                                 item.name(),
@@ -140,7 +131,7 @@ public class HandingOn {
                                 new Transfer.Accept(taker.byInvite(), taker.byTaker())))
                 .then(sequence -> {
                     // the former owner could not erase their words any more
-                    ShowingOwnership.endAll(session, item);
+                    ownerLinkRepository.endAll(item);
                     return OwnerAnswer.of(sequence);
                 });
     }
@@ -161,28 +152,11 @@ public class HandingOn {
         return Tag.OFFER.before(Transfer.Offer.signed(item.chain(), invite, item.name(), notAfter, item.sequence()));
     }
 
-    private static OwnerAnswer<OpenOffer> open(Session session, OwnableItem item, String invite) {
-        return open(session, item)
+    private OwnerAnswer<OpenOffer> open(OwnableItem item, String invite) {
+        return ownerOfferRepository
+                .findOpen(item)
                 .filter(offer -> offer.invite().equals(invite))
                 .map(OwnerAnswer::of)
                 .orElseGet(OwnerRefusal.OFFER_ENDED::answer);
-    }
-
-    private static Optional<OpenOffer> open(Session session, OwnableItem item) {
-        return Sql.of(
-                        "SELECT invite, not_after, offer_sig, taker_key, by_invite, by_taker FROM owner_offer"
-                                + " WHERE item = ? AND owner_sequence = ? AND not_after >= ?",
-                        item.id(),
-                        item.sequence(),
-                        item.now())
-                .list(
-                        session,
-                        row -> new OpenOffer(
-                                row.getString(1),
-                                row.getLong(2),
-                                row.getString(3),
-                                new Acceptance(row.getString(4), row.getString(5), row.getString(6))))
-                .stream()
-                .findFirst();
     }
 }

@@ -31,6 +31,7 @@ public class IssuingReceiptCodes {
     private final Organisations organisations;
     private final BaseUrl base;
     private final CodeLookup codeLookup;
+    private final ClaimRightRepository.Factory claimRightRepositoryFactory;
 
     @Inject
     IssuingReceiptCodes(
@@ -39,13 +40,15 @@ public class IssuingReceiptCodes {
             OwnerRelay relay,
             Organisations organisations,
             BaseUrl base,
-            CodeLookup codeLookup) {
+            CodeLookup codeLookup,
+            ClaimRightRepository.Factory claimRightRepositoryFactory) {
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
         this.items = items;
         this.relay = relay;
         this.organisations = organisations;
         this.base = base;
+        this.claimRightRepositoryFactory = claimRightRepositoryFactory;
     }
 
     /**
@@ -74,8 +77,7 @@ public class IssuingReceiptCodes {
 
     /** Wrong codes are not counted: only the signed-in seller can try, and its brand has an alert about the item. */
     private Optional<OwnerRefusal> withoutProofOfPossession(OwnableItem item, String hiddenCode) {
-        if (!item.hadForeignReturn()
-                || relay.read(item, session -> codeLookup.isHiddenCode(session, item.issued(), hiddenCode))) {
+        if (!item.hadForeignReturn() || relay.read(item, () -> codeLookup.isHiddenCode(item.issued(), hiddenCode))) {
             return Optional.empty();
         }
         return Optional.of(hiddenCode.isBlank() ? OwnerRefusal.HIDDEN_CODE_NEEDED : OwnerRefusal.HIDDEN_CODE);
@@ -89,8 +91,8 @@ public class IssuingReceiptCodes {
         }
         String secret = unitOfWork.newId();
         Instant expires = Instant.ofEpochMilli(item.now()).plus(VALID_FOR);
-        return relay.alone(item, session -> {
-            new ClaimRightRepository(session, item).keepReceipt(secret, expires.toEpochMilli());
+        return relay.alone(item, () -> {
+            claimRightRepositoryFactory.create(item).keepReceipt(secret, expires.toEpochMilli());
             return OwnerAnswer.of(new ReceiptCode(
                     new SecretText(base + "/m/#claim/" + item.verdict().code() + "/" + secret), expires));
         });

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.ownership;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.RightsQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -15,12 +15,21 @@ class LeftBrands {
     private final Databases databases;
     private final Organisations organisations;
     private final Clock clock;
+    private final OwnershipQueries ownershipQueries;
+    private final RightsQueries rightsQueries;
 
     @Inject
-    LeftBrands(Databases databases, Organisations organisations, Clock clock) {
+    LeftBrands(
+            Databases databases,
+            Organisations organisations,
+            Clock clock,
+            OwnershipQueries ownershipQueries,
+            RightsQueries rightsQueries) {
         this.databases = databases;
         this.organisations = organisations;
         this.clock = clock;
+        this.ownershipQueries = ownershipQueries;
+        this.rightsQueries = rightsQueries;
     }
 
     boolean made(OwnableItem item) {
@@ -28,18 +37,15 @@ class LeftBrands {
     }
 
     private boolean hasNoLicence(OwnableItem item) {
-        long lastEnd = databases.read(item.issued().brand(), Sql.of("SELECT MAX(until_time) FROM rm_licence")::number);
+        long lastEnd = databases.readOnly(item.issued().brand(), () -> rightsQueries.lastLicenceEnd());
         return lastEnd > 0 && lastEnd < clock.millis();
     }
 
     /** Licences are stored in each brand's database; with this copy the operators' pages need not open them all. */
     void noteCase(OwnableItem item) {
         if (hasNoLicence(item)) {
-            databases.control(session -> {
-                Sql.of(
-                                "UPDATE organisation SET lapsed_cases = 1 WHERE id = ?",
-                                item.issued().brand().value())
-                        .execute(session);
+            databases.inControlTransaction(() -> {
+                ownershipQueries.noteLapsedCases(item.issued().brand());
                 return true;
             });
         }
@@ -47,8 +53,6 @@ class LeftBrands {
 
     /** Those that may have cases. */
     List<OrganisationId> withCases() {
-        return databases.control(session -> Sql.of(
-                        "SELECT id FROM organisation WHERE kind = 'BRAND' AND (ended = 1 OR lapsed_cases = 1)")
-                .list(session, row -> new OrganisationId(row.getString(1))));
+        return databases.inControlTransaction(() -> ownershipQueries.brandsWithLapsedCases());
     }
 }

@@ -1,7 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ControlTerm;
 import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.chain.merkle.Hash;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.logging.Logger;
-import org.hibernate.Session;
 
 /** Stores owners' encrypted lists. A backup's name is also its access secret, so only the name's hash is stored. */
 @ApplicationScoped
@@ -40,25 +38,20 @@ public class OwnerBackups {
 
     private final Databases databases;
     private final Clock clock;
+    private final OwnerShelfRepository ownerShelfRepository;
 
     @Inject
-    OwnerBackups(Databases databases, Clock clock) {
+    OwnerBackups(Databases databases, Clock clock, OwnerShelfRepository ownerShelfRepository) {
         this.databases = databases;
         this.clock = clock;
+        this.ownerShelfRepository = ownerShelfRepository;
     }
 
     public Optional<String> read(String name) {
-        return databases.control(session -> {
-            Optional<String> content =
-                    Sql.of("SELECT content FROM owner_shelf WHERE name_hash = ?", hash(name)).texts(session).stream()
-                            .findFirst();
+        return databases.inControlTransaction(() -> {
+            Optional<String> content = ownerShelfRepository.find(name);
             if (content.isPresent()) {
-                Sql.of(
-                                "UPDATE owner_shelf SET used_at = ? WHERE name_hash = ? AND used_at < ?",
-                                clock.millis(),
-                                hash(name),
-                                clock.millis() - USE_NOTED_EACH.toMillis())
-                        .execute(session);
+                ownerShelfRepository.markUsed(clock.millis(), name, clock.millis() - USE_NOTED_EACH.toMillis());
             }
             return content;
         });
@@ -71,29 +64,15 @@ public class OwnerBackups {
                 || !content.matches("[A-Za-z0-9+/=]*")) {
             return Outcome.MALFORMED;
         }
-        Sql change = content.isEmpty()
-                ? Sql.of("DELETE FROM owner_shelf WHERE name_hash = ?", hash(name))
-                : Sql.of(
-                        "REPLACE INTO owner_shelf (name_hash, content, used_at) VALUES (?, ?, ?)",
-                        hash(name),
-                        content,
-                        clock.millis());
-        return databases.control(session -> {
-            if (!hasRoom(session, hash(name), content.length())) {
+
+        return databases.inControlTransaction(() -> {
+            if (!ownerShelfRepository.hasRoom(hash(name), content.length())) {
                 LOG.warning("an owner's list was not stored: the quota of the table owner_shelf is used up");
                 return Outcome.FULL;
             }
-            change.execute(session);
+            ownerShelfRepository.storeOrDelete(content, name, clock.millis());
             return Outcome.STORED;
         });
-    }
-
-    /** A list that does not grow always has room. */
-    private static boolean hasRoom(Session session, String hash, int characters) {
-        String sum = "SELECT COALESCE(SUM(LENGTH(content)), 0) FROM owner_shelf WHERE name_hash LIKE ?";
-        long growth = characters - Sql.of(sum, hash).number(session);
-        return growth <= 0
-                || Sql.of(sum, hash.substring(0, SHARE_DIGITS) + "%").number(session) + growth <= SHARE_CHARACTERS_MAX;
     }
 
     static String hash(String name) {

@@ -2,9 +2,8 @@ package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.entry.Ownership;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.merkle.Hash;
@@ -14,9 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import org.hibernate.Session;
 
 /** Puts an owner's act into the brand's outbox: one for each owner sequence, because the chain would refuse each further one. */
 @ApplicationScoped
@@ -27,44 +24,49 @@ public class OwnerRelay {
     /** Acts that protect the owner are never limited. */
     private static final Set<String> LIMITED = Set.of("transfer", "found", "withdraw", "renounce");
 
-    private record LastAct(long sequence, String digest, long outboxId) {}
-
     private final Databases databases;
     private final Outbox outbox;
+    private final OwnerActRepository ownerActRepository;
+    private final OutboxRepository outboxRepository;
 
     @Inject
-    OwnerRelay(Databases databases, Outbox outbox) {
+    OwnerRelay(
+            Databases databases,
+            Outbox outbox,
+            OwnerActRepository ownerActRepository,
+            OutboxRepository outboxRepository) {
         this.databases = databases;
         this.outbox = outbox;
+        this.ownerActRepository = ownerActRepository;
+        this.outboxRepository = outboxRepository;
     }
 
     /** Runs work in the brand's database while no other request works on this item. */
-    public <T> T alone(OwnableItem item, Function<Session, T> work) {
-        return databases.of(item.issued().brand(), session -> {
-            Sql.of("INSERT INTO owner_act (item) VALUES (?) ON DUPLICATE KEY UPDATE item = item", item.id())
-                    .execute(session);
-            return work.apply(session);
+    public <T> T alone(OwnableItem item, Supplier<T> work) {
+        return databases.inTransaction(item.issued().brand(), () -> {
+            ownerActRepository.lockItem(item.id());
+            return work.get();
         });
     }
 
-    public <T> T read(OwnableItem item, Function<Session, T> work) {
-        return databases.of(item.issued().brand(), work);
+    public <T> T read(OwnableItem item, Supplier<T> work) {
+        return databases.inTransaction(item.issued().brand(), work);
     }
 
     /** Whether an act is on its way that the item does not show yet. */
     public boolean isWaiting(OwnableItem item) {
-        return read(item, session -> waiting(session, item).isPresent());
+        return read(item, () -> waiting(item).isPresent());
     }
 
     /** Call it within {@link #alone}. Gives the owner sequence after the act; the same act again is answered like the first time. */
-    OwnerAnswer<Long> carry(Session session, OwnableItem item, Ownership act) {
-        return carry(session, item, act, () -> List.of(act));
+    OwnerAnswer<Long> carry(OwnableItem item, Ownership act) {
+        return carry(item, act, () -> List.of(act));
     }
 
     /** @param batch the act with the statements that become final together with it */
-    OwnerAnswer<Long> carry(Session session, OwnableItem item, Ownership act, Supplier<List<Statement>> batch) {
+    OwnerAnswer<Long> carry(OwnableItem item, Ownership act, Supplier<List<Statement>> batch) {
         String digest = Hash.over(act.body().canonical()).hex();
-        Optional<LastAct> waiting = waiting(session, item);
+        Optional<OwnerActRepository.LastAct> waiting = waiting(item);
         if (waiting.isPresent()) {
             return waiting.get().digest().equals(digest)
                     ? OwnerAnswer.of(item.sequence() + 1)
@@ -72,37 +74,20 @@ public class OwnerRelay {
         } else if (LIMITED.contains(act.type()) && withinADay(item, act.type()) >= ACTS_A_DAY_MAX) {
             return OwnerRefusal.TOO_OFTEN.answer();
         }
-        long id = outbox.addForOwner(session, item.issued().brand(), item.brandParty(), batch.get());
-        Sql.of(
-                        "UPDATE owner_act SET owner_sequence = ?, digest = ?, outbox_id = ? WHERE item = ?",
-                        item.sequence(),
-                        digest,
-                        id,
-                        item.id())
-                .execute(session);
+        long id = outbox.addForOwner(item.issued().brand(), item.brandParty(), batch.get());
+        ownerActRepository.setLastAct(item.sequence(), digest, id, item.id());
         return OwnerAnswer.of(item.sequence() + 1);
     }
 
     /** Call it within {@link #alone}. Gives the row of the outbox with which the brand announces a new key or a step of a dispute. */
-    public long announce(Session session, OwnableItem item, SignedIn who, Ownership notice) {
-        return outbox.add(session, item.issued().brand(), item.brandParty(), "ownership", who, List.of(notice));
+    public long announce(OwnableItem item, SignedIn who, Ownership notice) {
+        return outbox.add(item.issued().brand(), item.brandParty(), "ownership", who, List.of(notice));
     }
 
-    /** Whether an announcement is neither refused nor shown by the item yet. */
-    public static boolean isOnItsWay(Session session, long outboxId, OwnableItem item) {
-        OutboxRow announcement = session.find(OutboxRow.class, outboxId);
-        return announcement != null
-                && announcement.state() != OutboxRow.State.REFUSED
-                && (announcement.height() == 0
-                        || announcement.height() > item.verdict().record().height());
-    }
-
-    private Optional<LastAct> waiting(Session session, OwnableItem item) {
-        return Sql.of("SELECT owner_sequence, digest, outbox_id FROM owner_act WHERE item = ?", item.id())
-                .list(session, row -> new LastAct(row.getLong(1), row.getString(2), row.getLong(3)))
-                .stream()
+    private Optional<OwnerActRepository.LastAct> waiting(OwnableItem item) {
+        return ownerActRepository.lastAct(item.id()).stream()
                 .filter(last -> last.sequence() >= item.sequence()
-                        && outbox.refused(session, last.outboxId()).isEmpty())
+                        && outboxRepository.refused(last.outboxId()).isEmpty())
                 .findFirst();
     }
 

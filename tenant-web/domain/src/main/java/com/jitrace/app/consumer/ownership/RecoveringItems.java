@@ -1,14 +1,12 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.tenancy.Ids;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.chain.entry.Recovery;
 import com.jitrace.chain.merkle.Tag;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** The side of a recovery that belongs to the person who lost the key: ask the brand, follow the case, finish it. */
 @ApplicationScoped
@@ -21,13 +19,20 @@ public class RecoveringItems {
     private final ClaimingItems claiming;
     private final LeftBrands left;
     private final Ids ids;
+    private final OwnerRecoveryRepository ownerRecoveryRepository;
 
     @Inject
-    RecoveringItems(OwnerRelay relay, ClaimingItems claiming, LeftBrands left, Ids ids) {
+    RecoveringItems(
+            OwnerRelay relay,
+            ClaimingItems claiming,
+            LeftBrands left,
+            Ids ids,
+            OwnerRecoveryRepository ownerRecoveryRepository) {
         this.relay = relay;
         this.claiming = claiming;
         this.left = left;
         this.ids = ids;
+        this.ownerRecoveryRepository = ownerRecoveryRepository;
     }
 
     /** Opens a case; one for the same key that was declined or stopped begins again. */
@@ -40,53 +45,33 @@ public class RecoveringItems {
         left.noteCase(item);
         return item.owner()
                 .then(owner -> claiming.checkHiddenCode(item, hiddenCode))
-                .then(known -> relay.alone(item, session -> {
-                    Optional<RecoveryCase.Stage> running = stage(session, item, key)
+                .then(known -> relay.alone(item, () -> {
+                    Optional<RecoveryCase.Stage> running = ownerRecoveryRepository
+                            .stage(item, key)
                             .filter(stage ->
                                     stage != RecoveryCase.Stage.DECLINED && stage != RecoveryCase.Stage.STOPPED);
-                    return running.map(OwnerAnswer::of).orElseGet(() -> open(session, item, key, words));
+                    return running.map(OwnerAnswer::of).orElseGet(() -> open(item, key, words));
                 }));
     }
 
-    private OwnerAnswer<RecoveryCase.Stage> open(Session session, OwnableItem item, String key, String words) {
-        if (RecoveryCase.where(session, Sql.of("item = ? AND decision = 'ASKED'", item.id()))
-                        .size()
-                >= OPEN_MAX) {
+    private OwnerAnswer<RecoveryCase.Stage> open(OwnableItem item, String key, String words) {
+        if (ownerRecoveryRepository.openOfItem(item.id()).size() >= OPEN_MAX) {
             return OwnerRefusal.TOO_OFTEN.answer();
         }
-        Sql.of(
-                        "REPLACE INTO owner_recovery (id, item, code, new_key, words, asked_at, decision)"
-                                + " VALUES (?, ?, ?, ?, ?, ?, 'ASKED')",
-                        ids.next(),
-                        item.id(),
-                        item.issued().code().value(),
-                        key,
-                        words.strip(),
-                        item.now())
-                .execute(session);
+        ownerRecoveryRepository.store(ids.next(), item, key, words.strip());
         return OwnerAnswer.of(RecoveryCase.Stage.ASKED);
     }
 
     public OwnerAnswer<RecoveryCase.Stage> follow(OwnableItem item, String key) {
-        return relay.read(item, session -> stage(session, item, key))
+        return relay.read(item, () -> ownerRecoveryRepository.stage(item, key))
                 .map(OwnerAnswer::of)
                 .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
     }
 
-    private static Optional<RecoveryCase.Stage> stage(Session session, OwnableItem item, String key) {
-        return RecoveryCase.where(session, Sql.of("item = ? AND new_key = ?", item.id(), Sql.ascii(key))).stream()
-                .findFirst()
-                .map(one -> one.stage(session, item));
-    }
-
     /** Takes a case back with its words. Until the brand announces the key, only the person who asked knows it. */
     public void withdraw(OwnableItem item, String key) {
-        relay.alone(item, session -> {
-            Sql.of(
-                            "DELETE FROM owner_recovery WHERE item = ? AND new_key = ? AND decision = 'ASKED'",
-                            item.id(),
-                            Sql.ascii(key))
-                    .execute(session);
+        relay.alone(item, () -> {
+            ownerRecoveryRepository.deleteOpen(item.id(), key);
             return true;
         });
     }
@@ -102,7 +87,7 @@ public class RecoveringItems {
         }
         return OwnableItem.isSigned(
                         key, Tag.OWNER.before(Recovery.signed(item.chain(), item.name(), key, item.sequence())), sig)
-                ? relay.alone(item, session -> relay.carry(session, item, new Recovery(item.name(), key, sig)))
+                ? relay.alone(item, () -> relay.carry(item, new Recovery(item.name(), key, sig)))
                 : OwnerRefusal.SIGNATURE.answer();
     }
 }

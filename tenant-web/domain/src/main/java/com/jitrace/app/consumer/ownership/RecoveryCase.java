@@ -1,10 +1,7 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Owner;
-import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /**
  * A person's request that the brand gives an item a new key.
@@ -24,23 +21,7 @@ public record RecoveryCase(
         DONE
     }
 
-    static List<RecoveryCase> where(Session session, Sql condition) {
-        return Sql.of(
-                        "SELECT id, code, new_key, words, asked_at, decision, outbox_id FROM owner_recovery WHERE ?",
-                        condition)
-                .list(
-                        session,
-                        row -> new RecoveryCase(
-                                row.getString(1),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getString(4),
-                                row.getLong(5),
-                                Stage.valueOf(row.getString(6)),
-                                row.getLong(7)));
-    }
-
-    Stage stage(Session session, OwnableItem item) {
+    Stage stage(OwnershipQueries ownershipQueries, OwnableItem item) {
         Optional<Owner> owner = item.verdict().owner();
         if (owner.filter(now -> now.key().equals(key)).isPresent()) {
             return Stage.DONE;
@@ -50,6 +31,6 @@ public record RecoveryCase(
         return owner.flatMap(Owner::recovery)
                 .filter(announced -> announced.key().equals(key))
                 .map(announced -> announced.from() <= item.now() ? Stage.DUE : Stage.ANNOUNCED)
-                .orElseGet(() -> OwnerRelay.isOnItsWay(session, outboxId, item) ? Stage.ANNOUNCED : Stage.STOPPED);
+                .orElseGet(() -> ownershipQueries.isOnItsWay(outboxId, item) ? Stage.ANNOUNCED : Stage.STOPPED);
     }
 }

@@ -4,7 +4,6 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.Owner;
-import com.jitrace.chain.entry.ItemName;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -41,19 +40,27 @@ public class ShowingOwnership {
         }
     }
 
-    private record LinkRow(ItemName item, String since, OwnerRequest request, String digits, long answeredAt) {}
-
     private final OwnerRelay relay;
     private final OwnableItems items;
     private final BatchOwnerRepository batchOwnerRepository;
     private final Databases databases;
+    private final Session session;
+    private final OwnerLinkRepository ownerLinkRepository;
 
     @Inject
-    ShowingOwnership(OwnerRelay relay, OwnableItems items, BatchOwnerRepository batchOwnerRepository, Databases databases) {
+    ShowingOwnership(
+            OwnerRelay relay,
+            OwnableItems items,
+            BatchOwnerRepository batchOwnerRepository,
+            Databases databases,
+            Session session,
+            OwnerLinkRepository ownerLinkRepository) {
         this.relay = relay;
         this.items = items;
         this.batchOwnerRepository = batchOwnerRepository;
         this.databases = databases;
+        this.session = session;
+        this.ownerLinkRepository = ownerLinkRepository;
     }
 
     /** Opens a link and gives its number. */
@@ -68,27 +75,14 @@ public class ShowingOwnership {
                         .hex()
                         .substring(0, HASH_CHARACTERS);
         return item.askedBy("show", request, OPEN_MAX)
-                .then(owner -> relay.alone(item, session -> {
-                    Sql.of("DELETE FROM owner_link WHERE item = ? AND not_after < ?", item.id(), item.now())
-                            .execute(session);
-                    if (Sql.of(
-                                            "SELECT COUNT(*) FROM owner_link WHERE item = ? AND since_entry = ?",
-                                            item.id(),
-                                            owner.since().entry())
-                                    .number(session)
+                .then(owner -> relay.alone(item, () -> {
+                    ownerLinkRepository.deleteExpired(item.id(), item.now());
+                    if (ownerLinkRepository.countOfOwner(
+                                    item.id(), owner.since().entry())
                             >= LINKS_MAX) {
                         return OwnerRefusal.TOO_OFTEN.answer();
                     }
-                    Sql.of(
-                                    "INSERT INTO owner_link (id, item, since_entry, words, not_after, sig) VALUES (?, ?, ?, ?, ?, ?)"
-                                            + " ON DUPLICATE KEY UPDATE id = id",
-                                    number,
-                                    item.id(),
-                                    owner.since().entry(),
-                                    request.subject(),
-                                    request.notAfter(),
-                                    request.sig())
-                            .execute(session);
+                    ownerLinkRepository.insert(number, item.id(), owner.since().entry(), request);
                     return OwnerAnswer.of(number);
                 }));
     }
@@ -122,14 +116,10 @@ public class ShowingOwnership {
 
     private OwnerAnswer<Owner> change(OwnableItem item, String act, OwnerRequest request, Sql change) {
         return item.askedBy(act, request, OwnerRequest.VALID_MAX)
-                .then(owner -> relay.alone(item, session -> {
+                .then(owner -> relay.alone(item, () -> {
                     change.execute(session);
                     return OwnerAnswer.of(owner);
                 }));
-    }
-
-    static void endAll(Session session, OwnableItem item) {
-        Sql.of("UPDATE owner_link SET words = '' WHERE item = ?", item.id()).execute(session);
     }
 
     /** Empty for a link that ended, whatever the reason, and for one that never existed. */
@@ -137,27 +127,10 @@ public class ShowingOwnership {
         return Optional.of(number)
                 .filter(given -> given.matches("[0-9A-Z]{5}[0-9a-f]{20}"))
                 .flatMap(given -> batchOwnerRepository.owner(given.substring(0, REF_CHARACTERS)))
-                .flatMap(brand -> databases.of(brand, session -> row(session, number)))
+                .flatMap(brand -> databases.inTransaction(brand, () -> ownerLinkRepository.find(number)))
                 .flatMap(row -> items.findStored(row.item())
                         .filter(item -> item.isOwnedSince(row.since())
                                 && item.now() <= row.request().notAfter())
                         .map(item -> new OpenLink(item, row.request(), row.digits(), row.answeredAt())));
-    }
-
-    private static Optional<LinkRow> row(Session session, String number) {
-        return Sql.of(
-                        "SELECT item, since_entry, words, not_after, sig, digits, answered_at FROM owner_link"
-                                + " WHERE id = ? AND words <> ''",
-                        number)
-                .list(
-                        session,
-                        row -> new LinkRow(
-                                ItemName.parse(row.getString(1)),
-                                row.getString(2),
-                                new OwnerRequest(row.getString(3), row.getLong(4), row.getString(5)),
-                                row.getString(6),
-                                row.getLong(7)))
-                .stream()
-                .findFirst();
     }
 }

@@ -2,19 +2,24 @@ package com.jitrace.app.consumer.pagefact;
 
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.goods.context.RecordedStepQueries;
-import com.jitrace.app.goods.media.ProductFiles;
+import com.jitrace.app.goods.media.MediaCleanupRepository;
 import com.jitrace.app.supply.attachment.FileAttachment;
 import com.jitrace.app.supply.attachment.HeldFileQueries;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.spi.packfile.Fact;
 import com.jitrace.spi.packfile.FieldDefinition;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Reads what the rules in force show of an item's steps and files, in a session of its brand's database. */
-public record PageFactQueries(Session session, OwnRules rules) {
+public record PageFactQueries(
+        RecordedStepQueries.Factory recordedStepQueriesFactory,
+        MediaCleanupRepository mediaCleanupRepository,
+        HeldFileQueries heldFileQueries,
+        OwnRules rules) {
     /** Of one kind, the newest. */
     static final int FILES_MAX = 6;
 
@@ -24,9 +29,9 @@ public record PageFactQueries(Session session, OwnRules rules) {
         if (listed.isEmpty()) {
             return List.of();
         }
-        RecordedStepQueries steps = new RecordedStepQueries(session, ref, index);
+        RecordedStepQueries steps = recordedStepQueriesFactory.create(ref, index);
         List<FileAttachment> attachments = listed.stream().anyMatch(fact -> fact.scope() == Fact.Scope.FILE)
-                ? new HeldFileQueries(session).provable(ref, index, steps.lot())
+                ? heldFileQueries.provable(ref, index, steps.lot())
                 : List.of();
         String folder = "/media/" + ref + "/" + index + "/";
         return listed.stream()
@@ -57,7 +62,7 @@ public record PageFactQueries(Session session, OwnRules rules) {
     }
 
     private Optional<PageFact> attached(Fact fact, FileAttachment attachment, String folder) {
-        return file(attachment.file(), folder, new HeldFileQueries(session).isOfOneItem(attachment))
+        return file(attachment.file(), folder, heldFileQueries.isOfOneItem(attachment))
                 .map(file -> new PageFact(
                         rules,
                         fact,
@@ -84,11 +89,33 @@ public record PageFactQueries(Session session, OwnRules rules) {
     }
 
     private Optional<PageFact.File> file(String hash, String folder, boolean isOfOneItem) {
-        return Optional.ofNullable(ProductFiles.findAll(session, List.of(hash)).get(hash))
+        return Optional.ofNullable(mediaCleanupRepository.findAll(List.of(hash)).get(hash))
                 .map(file -> new PageFact.File(
                         file.kind(),
                         file.bytes(),
                         folder + hash + "." + file.kind().ending(),
                         isOfOneItem));
+    }
+
+    /** Holds what each {@link PageFactQueries} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final RecordedStepQueries.Factory recordedStepQueriesFactory;
+        private final MediaCleanupRepository mediaCleanupRepository;
+        private final HeldFileQueries heldFileQueries;
+
+        @Inject
+        Factory(
+                RecordedStepQueries.Factory recordedStepQueriesFactory,
+                MediaCleanupRepository mediaCleanupRepository,
+                HeldFileQueries heldFileQueries) {
+            this.recordedStepQueriesFactory = recordedStepQueriesFactory;
+            this.mediaCleanupRepository = mediaCleanupRepository;
+            this.heldFileQueries = heldFileQueries;
+        }
+
+        public PageFactQueries create(OwnRules rules) {
+            return new PageFactQueries(recordedStepQueriesFactory, mediaCleanupRepository, heldFileQueries, rules);
+        }
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.pagefact;
 
 import com.jitrace.app.extension.EnabledPacks;
+import com.jitrace.app.goods.media.MediaCleanupRepository;
 import com.jitrace.app.goods.media.MediaFile;
-import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -15,22 +15,28 @@ import java.util.Optional;
 public class PageFileService {
     private final Databases databases;
     private final EnabledPacks packs;
+    private final PageFactQueries.Factory pageFactQueriesFactory;
+    private final MediaCleanupRepository mediaCleanupRepository;
 
     @Inject
-    PageFileService(Databases databases, EnabledPacks packs) {
+    PageFileService(
+            Databases databases,
+            EnabledPacks packs,
+            PageFactQueries.Factory pageFactQueriesFactory,
+            MediaCleanupRepository mediaCleanupRepository) {
         this.databases = databases;
         this.packs = packs;
+        this.pageFactQueriesFactory = pageFactQueriesFactory;
+        this.mediaCleanupRepository = mediaCleanupRepository;
     }
 
     public Optional<MediaFile> find(OrganisationId brand, String ref, int index, String hash) {
-        return databases.read(
+        return databases.readOnly(
                 brand,
-                session -> new PageFactQueries(session, packs.of(session).own())
-                        .of(ref, index).stream()
-                                .filter(fact ->
-                                        fact.file().isPresent() && fact.value().equals(hash))
-                                .findFirst()
-                                .map(fact -> ProductFiles.findAll(session, List.of(hash))
-                                        .get(hash)));
+                () -> pageFactQueriesFactory.create(packs.of().own()).of(ref, index).stream()
+                        .filter(fact -> fact.file().isPresent() && fact.value().equals(hash))
+                        .findFirst()
+                        .map(fact ->
+                                mediaCleanupRepository.findAll(List.of(hash)).get(hash)));
     }
 }

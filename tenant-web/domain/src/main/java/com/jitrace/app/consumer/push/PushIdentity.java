@@ -5,7 +5,6 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class PushIdentity {
     private static final String KIND = "push key";
-    private static final String ROW = "vapid";
+    static final String ROW = "vapid";
     private static final byte UNCOMPRESSED = 4;
     private static final Duration TOKEN_VALID = Duration.ofHours(12);
     private static final int ORIGINS_MAX = 1_000;
@@ -41,10 +40,16 @@ public class PushIdentity {
     private final BaseUrl site;
     private final Clock clock;
     private final Cache<String, String> headers;
+    private final PushIdentityRepository pushIdentityRepository;
     private volatile @Nullable ECKey key;
 
     @Inject
-    PushIdentity(Databases databases, Sealing sealing, BaseUrl site, Clock clock) {
+    PushIdentity(
+            Databases databases,
+            Sealing sealing,
+            BaseUrl site,
+            Clock clock,
+            PushIdentityRepository pushIdentityRepository) {
         this.databases = databases;
         this.sealing = sealing;
         this.site = site;
@@ -55,6 +60,7 @@ public class PushIdentity {
                 .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
                 .executor(Runnable::run)
                 .build();
+        this.pushIdentityRepository = pushIdentityRepository;
     }
 
     /** A browser's {@code applicationServerKey}, in base64url. Call it outside transactions. */
@@ -102,15 +108,9 @@ public class PushIdentity {
         try {
             String proposed = sealing.seal(
                     KIND, ROW, new ECKeyGenerator(Curve.P_256).generate().toJSONString());
-            String stored = databases.bookkeeping(session -> {
-                Sql.of(
-                                "INSERT INTO push_identity (id, sealed_key) VALUES (?, ?) ON DUPLICATE KEY UPDATE id = id",
-                                ROW,
-                                proposed)
-                        .execute(session);
-                return Sql.of("SELECT sealed_key FROM push_identity WHERE id = ? FOR UPDATE", ROW)
-                        .texts(session)
-                        .getFirst();
+            String stored = databases.bookkeeping(() -> {
+                pushIdentityRepository.insertIfMissing(proposed);
+                return pushIdentityRepository.lockSealedKey();
             });
             return ECKey.parse(sealing.open(KIND, ROW, stored));
         } catch (JOSEException | ParseException e) {

@@ -10,14 +10,12 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.hibernate.Session;
 
 /** Lets users of a brand, or operators, read and answer the reports that their organisation received. */
 @ApplicationScoped
@@ -33,14 +31,22 @@ public class HandlingReports {
     private final Clock clock;
     private final Events events;
     private final SecurityLog log;
+    private final ProblemReportRepository problemReportRepository;
 
     @Inject
-    HandlingReports(Databases databases, CurrentUser user, Clock clock, Events events, SecurityLog log) {
+    HandlingReports(
+            Databases databases,
+            CurrentUser user,
+            Clock clock,
+            Events events,
+            SecurityLog log,
+            ProblemReportRepository problemReportRepository) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
         this.events = events;
         this.log = log;
+        this.problemReportRepository = problemReportRepository;
     }
 
     /** The reports, newest first; at most 200. */
@@ -52,26 +58,24 @@ public class HandlingReports {
     /** Those that fit a filter, after the first {@code offset}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
     public List<ProblemReport> all(ReportFilter filter, int offset) {
-        return databases.of(
-                user.required().organisation(),
-                session -> new ProblemReportRepository(session).list(filter.condition(), offset, ROWS_MAX));
+        return databases.inTransaction(
+                user.required().organisation(), () -> problemReportRepository.list(filter, offset, ROWS_MAX));
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
     public ListRows<ProblemReport> page(ReportFilter filter, ListQuery query) {
         OrganisationId own = user.required().organisation();
         return databases
-                .of(own, session -> new ProblemReportRepository(session).listed(filter.condition(), query))
-                .load(ids -> databases.of(own, session -> new ProblemReportRepository(session).load(ids)));
+                .inTransaction(own, () -> problemReportRepository.pageIds(filter, query))
+                .load(ids -> databases.inTransaction(own, () -> problemReportRepository.load(ids)));
     }
 
     /** The ids of the reports that fit a filter, are not closed, and had come by this time in milliseconds since 1970. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR})
     public List<String> unclosed(ReportFilter filter, long until) {
-        return databases.of(
+        return databases.inTransaction(
                 user.required().organisation(),
-                session -> new ProblemReportRepository(session)
-                        .unclosed(filter.condition().andIf(true, "r.reported_at <= ?", until), CLOSED_REPORTS_MAX));
+                () -> problemReportRepository.unclosedUntil(filter, until, CLOSED_REPORTS_MAX));
     }
 
     /**
@@ -85,20 +89,12 @@ public class HandlingReports {
         if (tidy.isEmpty() || tidy.length() > ANSWER_CHARACTERS_MAX || ids.size() > CLOSED_REPORTS_MAX) {
             return OptionalInt.empty();
         }
-        return OptionalInt.of(databases.of(user.required().organisation(), session -> {
-            List<String> open = Sql.of(
-                            "SELECT id FROM problem_report WHERE id IN (?) AND status <> 'CLOSED' FOR UPDATE",
-                            ids.stream().map(Sql::ascii).toList())
-                    .texts(session);
+        return OptionalInt.of(databases.inTransaction(user.required().organisation(), () -> {
+            List<String> open = problemReportRepository.lockUnclosed(ids);
             if (!open.isEmpty()) {
                 long now = clock.millis();
-                Sql.of(
-                                "UPDATE problem_report SET status = 'CLOSED', answer = ?, contact = '', changed_at = ? WHERE id IN (?)",
-                                tidy,
-                                now,
-                                open)
-                        .execute(session);
-                events.publish(session, new ReportsClosed(open.getFirst(), open.size(), now));
+                problemReportRepository.closeAll(tidy, now, open);
+                events.publish(new ReportsClosed(open.getFirst(), open.size(), now));
             }
             return open.size();
         }));
@@ -106,33 +102,20 @@ public class HandlingReports {
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
     public Optional<ProblemReport> find(String id) {
-        return databases.of(
-                user.required().organisation(),
-                session -> Optional.ofNullable(session.find(ProblemReport.class, Sql.ascii(id))));
+        return databases.inTransaction(user.required().organisation(), () -> problemReportRepository.find(id));
     }
 
     /** The hashes of a report's photos, in the order of their upload. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
     public List<String> list(String id) {
-        return databases.of(
-                user.required().organisation(),
-                session -> session.createQuery(
-                                "select p.hash from ReportPhoto p where p.reportId = :id order by p.id", String.class)
-                        .setParameter("id", id)
-                        .list());
+        return databases.inTransaction(user.required().organisation(), () -> problemReportRepository.photoHashes(id));
     }
 
     /** A photo of one of this organisation's reports. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR})
     public Optional<ReportPhoto> one(String id, String hash) {
-        return databases.of(
-                user.required().organisation(),
-                session -> session.createQuery(
-                                "from ReportPhoto p where p.reportId = :id and p.hash = :hash", ReportPhoto.class)
-                        .setParameter("id", id)
-                        .setParameter("hash", hash)
-                        .setMaxResults(1)
-                        .uniqueResultOptional());
+        return databases.inTransaction(
+                user.required().organisation(), () -> problemReportRepository.findPhoto(id, hash));
     }
 
     /** Sets a report's status and the answer for the consumer; false when there is no such report or the answer is too long. */
@@ -142,11 +125,11 @@ public class HandlingReports {
         if (tidy.length() > ANSWER_CHARACTERS_MAX) {
             return false;
         }
-        return databases.of(user.required().organisation(), session -> {
-            Optional<ProblemReport> report = Optional.ofNullable(session.find(ProblemReport.class, Sql.ascii(id)));
+        return databases.inTransaction(user.required().organisation(), () -> {
+            Optional<ProblemReport> report = problemReportRepository.find(id);
             report.ifPresent(one -> one.become(status, tidy, clock.millis()));
             if (report.isPresent() && status == ReportStatus.CLOSED) {
-                events.publish(session, new ReportsClosed(id, 1, clock.millis()));
+                events.publish(new ReportsClosed(id, 1, clock.millis()));
             }
             return report.isPresent();
         });
@@ -155,13 +138,13 @@ public class HandlingReports {
     /** Closes a report and erases what the consumer sent, for one who asks for it; false when there is no such report. */
     @Allowed({Role.BRAND_ADMIN, Role.OPERATOR})
     public boolean erase(String id) {
-        return databases.of(user.required().organisation(), session -> {
-            Optional<ProblemReport> report = Optional.ofNullable(session.find(ProblemReport.class, Sql.ascii(id)));
+        return databases.inTransaction(user.required().organisation(), () -> {
+            Optional<ProblemReport> report = problemReportRepository.find(id);
             report.ifPresent(one -> {
-                new ProblemReportRepository(session)
+                problemReportRepository
                         .erase(List.of(one.id()), clock.millis())
-                        .ifPresent(closed -> events.publish(session, closed));
-                log.record(session, user.required(), SecurityEvent.Kind.REPORT_ERASED, one.reference());
+                        .ifPresent(closed -> events.publish(closed));
+                log.recordInTransaction(user.required(), SecurityEvent.Kind.REPORT_ERASED, one.reference());
             });
             return report.isPresent();
         });
@@ -169,12 +152,7 @@ public class HandlingReports {
 
     /** The number of this organisation's new reports. */
     public long waiting() {
-        return databases.of(user.required().organisation(), session -> count(session, ReportStatus.NEW));
-    }
-
-    static long count(Session session, ReportStatus status) {
-        return session.createQuery("select count(r) from ProblemReport r where r.status = :status", Long.class)
-                .setParameter("status", status)
-                .uniqueResult();
+        return databases.inTransaction(
+                user.required().organisation(), () -> problemReportRepository.count(ReportStatus.NEW));
     }
 }

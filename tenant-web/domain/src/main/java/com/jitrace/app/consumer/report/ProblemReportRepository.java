@@ -5,13 +5,26 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.Chore;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
 /** An organisation's reports, newest first, in the caller's transaction. Conditions are on the report {@code r}. */
-public record ProblemReportRepository(Session session) {
+@Dependent
+public class ProblemReportRepository {
+
+    private final Session session;
+
+    @Inject
+    ProblemReportRepository(Session session) {
+        this.session = session;
+    }
+
     public List<ProblemReport> list(Sql condition, int offset, int rowsMax) {
         return load(ids(condition, Sql.of("LIMIT ? OFFSET ?", rowsMax, offset)));
     }
@@ -87,5 +100,121 @@ public record ProblemReportRepository(Session session) {
                         .stream()
                         .sorted(Comparator.comparingInt(report -> ids.indexOf(report.id())))
                         .toList();
+    }
+
+    long count(ReportStatus status) {
+        return session.createQuery("select count(r) from ProblemReport r where r.status = :status", Long.class)
+                .setParameter("status", status)
+                .uniqueResult();
+    }
+
+    public ReportFile fileOf(ProblemReport report) {
+        return new ReportFile(
+                report,
+                Optional.ofNullable(session.find(ReportAnswer.class, report.id()))
+                        .map(ReportAnswer::answered),
+                session.createQuery("from ReportPhoto p where p.reportId = :id order by p.id", ReportPhoto.class)
+                        .setParameter("id", report.id())
+                        .list());
+    }
+
+    Optional<ProblemReport> findByToken(String token) {
+        return session.createQuery("from ProblemReport r where r.tokenHash = :hash", ProblemReport.class)
+                .setParameter("hash", Reporting.hash(token))
+                .uniqueResultOptional();
+    }
+
+    public Optional<ProblemReport> find(String id) {
+        return Optional.ofNullable(session.find(ProblemReport.class, Sql.ascii(id)));
+    }
+
+    List<ProblemReport> list(ReportFilter filter, int offset, int rowsMax) {
+        return this.list(ReportQueries.condition(filter), offset, rowsMax);
+    }
+
+    ListRows<String> pageIds(ReportFilter filter, ListQuery query) {
+        return this.listed(ReportQueries.condition(filter), query);
+    }
+
+    List<String> unclosedUntil(ReportFilter filter, long until, int closedReportsMax) {
+        return this.unclosed(
+                ReportQueries.condition(filter).andIf(true, "r.reported_at <= ?", until), closedReportsMax);
+    }
+
+    List<String> lockUnclosed(List<String> ids) {
+        return Sql.of(
+                        "SELECT id FROM problem_report WHERE id IN (?) AND status <> 'CLOSED' FOR UPDATE",
+                        ids.stream().map(Sql::ascii).toList())
+                .texts(session);
+    }
+
+    void closeAll(String tidy, long now, List<String> open) {
+        Sql.of(
+                        "UPDATE problem_report SET status = 'CLOSED', answer = ?, contact = '', changed_at = ? WHERE id IN (?)",
+                        tidy,
+                        now,
+                        open)
+                .execute(session);
+    }
+
+    List<String> photoHashes(String id) {
+        return session.createQuery(
+                        "select p.hash from ReportPhoto p where p.reportId = :id order by p.id", String.class)
+                .setParameter("id", id)
+                .list();
+    }
+
+    Optional<ReportPhoto> findPhoto(String id, String hash) {
+        return session.createQuery("from ReportPhoto p where p.reportId = :id and p.hash = :hash", ReportPhoto.class)
+                .setParameter("id", id)
+                .setParameter("hash", hash)
+                .setMaxResults(1)
+                .uniqueResultOptional();
+    }
+
+    boolean hasUnclosed() {
+        return !this.unclosed(Sql.of("TRUE"), 1).isEmpty();
+    }
+
+    long nextErasureAt(Duration kept) {
+        return Sql.of(
+                        "SELECT COALESCE(MIN(changed_at) + ?, ?) FROM problem_report WHERE erased = 0",
+                        kept.toMillis(),
+                        Chore.NEVER)
+                .number(session);
+    }
+
+    void closeEverything() {
+        Sql.of("UPDATE problem_report SET status = 'CLOSED', contact = '' WHERE status <> 'CLOSED'")
+                .execute(session);
+    }
+
+    List<String> dueForErasure(long since, int reportsPerRun) {
+        return Sql.of(
+                        "SELECT id FROM problem_report WHERE erased = 0 AND changed_at <= ? LIMIT ?",
+                        since,
+                        reportsPerRun)
+                .texts(session);
+    }
+
+    List<ProblemReport> openLinkReports(ProblemReport.Subject subject, String host) {
+        Sql same = Sql.of(
+                "r.kind = ? AND r.serial = ? AND r.details = ? AND r.status <> 'CLOSED'",
+                ReportKind.FOREIGN_LINK.name(),
+                subject.serial(),
+                host);
+        return this.list(same, 0, 1);
+    }
+
+    void insert(ProblemReport problemReport) {
+        session.persist(problemReport);
+    }
+
+    void insert(ReportAnswer reportAnswer) {
+        session.persist(reportAnswer);
+    }
+
+    void insert(ReportPhoto reportPhoto) {
+        session.persist(reportPhoto);
     }
 }

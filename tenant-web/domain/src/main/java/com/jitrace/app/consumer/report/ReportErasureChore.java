@@ -4,7 +4,6 @@ import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -22,42 +21,39 @@ class ReportErasureChore implements Chore {
     private final Organisations organisations;
     private final Events events;
     private final Clock clock;
+    private final ProblemReportRepository problemReportRepository;
 
     @Inject
-    ReportErasureChore(Databases databases, Organisations organisations, Events events, Clock clock) {
+    ReportErasureChore(
+            Databases databases,
+            Organisations organisations,
+            Events events,
+            Clock clock,
+            ProblemReportRepository problemReportRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.events = events;
         this.clock = clock;
+        this.problemReportRepository = problemReportRepository;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
         boolean ended = organisations.hasEnded(organisation);
-        return (session, look) ->
-                ended && !new ProblemReportRepository(session).unclosed(Sql.of("TRUE"), 1).isEmpty()
-                        ? look.now()
-                        : Sql.of(
-                                        "SELECT COALESCE(MIN(changed_at) + ?, ?) FROM problem_report WHERE erased = 0",
-                                        KEPT.toMillis(),
-                                        NEVER)
-                                .number(session);
+        return look -> ended && problemReportRepository.hasUnclosed()
+                ? look.now()
+                : problemReportRepository.nextErasureAt(KEPT);
     }
 
     @Override
     public void run(OrganisationId organisation) {
         boolean ended = organisations.hasEnded(organisation);
-        databases.of(organisation, session -> {
+        databases.inTransaction(organisation, () -> {
             if (ended) {
-                Sql.of("UPDATE problem_report SET status = 'CLOSED', contact = '' WHERE status <> 'CLOSED'")
-                        .execute(session);
+                problemReportRepository.closeEverything();
             }
-            List<String> old = Sql.of(
-                            "SELECT id FROM problem_report WHERE erased = 0 AND changed_at <= ? LIMIT ?",
-                            clock.millis() - KEPT.toMillis(),
-                            REPORTS_PER_RUN)
-                    .texts(session);
-            new ProblemReportRepository(session).erase(old, clock.millis()).ifPresent(closed -> events.publish(session, closed));
+            List<String> old = problemReportRepository.dueForErasure(clock.millis() - KEPT.toMillis(), REPORTS_PER_RUN);
+            problemReportRepository.erase(old, clock.millis()).ifPresent(closed -> events.publish(closed));
             return true;
         });
     }

@@ -5,7 +5,6 @@ import com.jitrace.app.goods.media.CleanPhoto;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,7 +15,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.hibernate.Session;
 
 /** Lets a consumer report a problem without an account. */
 @ApplicationScoped
@@ -65,14 +63,22 @@ public class Reporting {
     private final Events events;
     private final Keyring keyring;
     private final RandomGenerator random;
+    private final ProblemReportRepository problemReportRepository;
 
     @Inject
-    Reporting(UnitOfWork unitOfWork, ReportReaders readers, Events events, Keyring keyring, RandomGenerator random) {
+    Reporting(
+            UnitOfWork unitOfWork,
+            ReportReaders readers,
+            Events events,
+            Keyring keyring,
+            RandomGenerator random,
+            ProblemReportRepository problemReportRepository) {
         this.keyring = keyring;
         this.unitOfWork = unitOfWork;
         this.readers = readers;
         this.events = events;
         this.random = random;
+        this.problemReportRepository = problemReportRepository;
     }
 
     /**
@@ -107,9 +113,9 @@ public class Reporting {
         brand.ifPresent(
                 known -> known.item().ifPresentOrElse(report::concern, () -> report.concernProduct(known.productId())));
         return unitOfWork
-                .inDatabaseOf(reader.orElseThrow(), session -> {
-                    report.comeFrom(Source.ofCaller().hash(keyring.derived(session, reader.orElseThrow())));
-                    return keep(session, report, photos, answered);
+                .inDatabaseOf(reader.orElseThrow(), () -> {
+                    report.comeFrom(Source.ofCaller().hash(keyring.derived(reader.orElseThrow())));
+                    return keep(report, photos, answered);
                 })
                 .<Outcome>map(code -> new NotReported(List.of(code)))
                 .orElseGet(() -> new Reported(report.reference(), token));
@@ -117,14 +123,10 @@ public class Reporting {
 
     /** Reports that a label links to this foreign host, unless such a report is open. Returns whether the brand has one now. */
     public boolean reportLink(ProblemReport.Subject subject, String host, Answered answered) {
-        Sql same = Sql.of(
-                "r.kind = ? AND r.serial = ? AND r.details = ? AND r.status <> 'CLOSED'",
-                ReportKind.FOREIGN_LINK.name(),
-                subject.serial(),
-                host);
+
         return readers.presentBrand(subject)
                 .filter(brand -> !unitOfWork
-                                .inDatabaseOf(brand.id(), session -> new ProblemReportRepository(session).list(same, 0, 1))
+                                .inDatabaseOf(brand.id(), () -> problemReportRepository.openLinkReports(subject, host))
                                 .isEmpty()
                         || report(
                                         subject,
@@ -136,36 +138,36 @@ public class Reporting {
     }
 
     /** Returns the key of a text when a limit is reached. */
-    private Optional<String> keep(Session session, ProblemReport report, List<CleanPhoto> photos, Answered answered) {
-        ProblemReportRepository stored = new ProblemReportRepository(session);
+    private Optional<String> keep(ProblemReport report, List<CleanPhoto> photos, Answered answered) {
+
         long bytes = photos.stream().mapToLong(photo -> photo.jpeg().length).sum()
                 + answered.bundle().length
                 + answered.words().getBytes(StandardCharsets.UTF_8).length;
-        boolean hasRoom = stored.bytes() + bytes <= STORED_BYTES_MAX;
-        if (HandlingReports.count(session, ReportStatus.NEW) >= NEW_MAX) {
+        boolean hasRoom = problemReportRepository.bytes() + bytes <= STORED_BYTES_MAX;
+        if (problemReportRepository.count(ReportStatus.NEW) >= NEW_MAX) {
             return Optional.of("report.full");
-        } else if (stored.newAboutTheSameCode(report) >= NEW_OF_ITEM_MAX) {
+        } else if (problemReportRepository.newAboutTheSameCode(report) >= NEW_OF_ITEM_MAX) {
             return Optional.of("report.item-full");
-        } else if (stored.newFromTheSameSource(report) >= NEW_OF_SOURCE_MAX) {
+        } else if (problemReportRepository.newFromTheSameSource(report) >= NEW_OF_SOURCE_MAX) {
             return Optional.of("report.network-full");
         } else if (!hasRoom && !photos.isEmpty()) {
             return Optional.of("report.photos-full");
         }
         report.takeUp(hasRoom ? bytes : 0);
-        session.persist(report);
+        problemReportRepository.insert(report);
         if (hasRoom) {
-            session.persist(new ReportAnswer(report.id(), answered));
+            problemReportRepository.insert(new ReportAnswer(report.id(), answered));
         }
-        photos.forEach(photo -> session.persist(
+        photos.forEach(photo -> problemReportRepository.insert(
                 new ReportPhoto(report.id(), Hash.over(photo.jpeg()).hex(), photo.jpeg())));
-        events.publish(
-                session, new ReportReceived(report.id(), report.words().kind().name()));
+        events.publish(new ReportReceived(report.id(), report.words().kind().name()));
         return Optional.empty();
     }
 
     /** The report with this token about this code. */
     public Optional<ProblemReport> find(ProblemReport.Subject subject, String token) {
-        return keeper(subject, token).flatMap(id -> unitOfWork.inDatabaseOf(id, session -> found(session, token)));
+        return keeper(subject, token)
+                .flatMap(id -> unitOfWork.inDatabaseOf(id, () -> problemReportRepository.findByToken(token)));
     }
 
     /** The same with its photos and the verdict of that time. */
@@ -173,9 +175,10 @@ public class Reporting {
         return keeper(subject, token)
                 .flatMap(id -> unitOfWork.inDatabaseOf(
                         id,
-                        session -> found(session, token)
+                        () -> problemReportRepository
+                                .findByToken(token)
                                 .filter(report -> !report.isErased())
-                                .map(report -> ReportFile.of(session, report))));
+                                .map(report -> problemReportRepository.fileOf(report))));
     }
 
     /** Stores how to contact the consumer; false when there is no such report, it is closed, or the contact is empty or too long. */
@@ -185,9 +188,10 @@ public class Reporting {
             return false;
         }
         return keeper(subject, token)
-                .map(id -> unitOfWork.inDatabaseOf(id, session -> {
-                    Optional<ProblemReport> report =
-                            found(session, token).filter(one -> one.status() != ReportStatus.CLOSED && !one.isErased());
+                .map(id -> unitOfWork.inDatabaseOf(id, () -> {
+                    Optional<ProblemReport> report = problemReportRepository
+                            .findByToken(token)
+                            .filter(one -> one.status() != ReportStatus.CLOSED && !one.isErased());
                     report.ifPresent(one -> one.reach(tidy));
                     return report.isPresent();
                 }))
@@ -197,21 +201,13 @@ public class Reporting {
     /** Withdraws the report with this token and erases what the consumer sent; false when there is none. */
     public boolean erase(ProblemReport.Subject subject, String token) {
         return keeper(subject, token)
-                .map(id -> unitOfWork.inDatabaseOf(id, session -> {
-                    List<String> ids = found(session, token).map(ProblemReport::id).stream()
+                .map(id -> unitOfWork.inDatabaseOf(id, () -> {
+                    List<String> ids = problemReportRepository.findByToken(token).map(ProblemReport::id).stream()
                             .toList();
-                    new ProblemReportRepository(session)
-                            .erase(ids, unitOfWork.now())
-                            .ifPresent(closed -> events.publish(session, closed));
+                    problemReportRepository.erase(ids, unitOfWork.now()).ifPresent(closed -> events.publish(closed));
                     return !ids.isEmpty();
                 }))
                 .orElse(false);
-    }
-
-    private static Optional<ProblemReport> found(Session session, String token) {
-        return session.createQuery("from ProblemReport r where r.tokenHash = :hash", ProblemReport.class)
-                .setParameter("hash", hash(token))
-                .uniqueResultOptional();
     }
 
     /** The organisation that has the report with this token, if any has. */
@@ -219,7 +215,7 @@ public class Reporting {
         return readers.brand(subject)
                 .map(ReportReaders.Brand::id)
                 .filter(brand -> unitOfWork.inDatabaseOf(
-                        brand, session -> found(session, token).isPresent()))
+                        brand, () -> problemReportRepository.findByToken(token).isPresent()))
                 .or(readers::operators);
     }
 
@@ -237,7 +233,7 @@ public class Reporting {
         return reference.toString();
     }
 
-    private static String hash(String token) {
+    static String hash(String token) {
         return Hash.over(token.getBytes(StandardCharsets.US_ASCII)).hex();
     }
 }

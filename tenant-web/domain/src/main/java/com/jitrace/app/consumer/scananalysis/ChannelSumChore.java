@@ -15,16 +15,24 @@ class ChannelSumChore implements Chore {
 
     private final Databases databases;
     private final UpgradingDatabases upgrading;
+    private final ChannelSumQueries.Factory channelSumQueriesFactory;
+    private final ChannelSumRepository.Factory channelSumRepositoryFactory;
 
     @Inject
-    ChannelSumChore(Databases databases, UpgradingDatabases upgrading) {
+    ChannelSumChore(
+            Databases databases,
+            UpgradingDatabases upgrading,
+            ChannelSumQueries.Factory channelSumQueriesFactory,
+            ChannelSumRepository.Factory channelSumRepositoryFactory) {
         this.databases = databases;
         this.upgrading = upgrading;
+        this.channelSumQueriesFactory = channelSumQueriesFactory;
+        this.channelSumRepositoryFactory = channelSumRepositoryFactory;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return ChannelSumQueries.untilComplete();
+        return channelSumQueriesFactory.untilComplete();
     }
 
     @Override
@@ -34,7 +42,7 @@ class ChannelSumChore implements Chore {
         }
         for (int portion = 0; portion < PORTIONS_PER_RUN_MAX; portion++) {
             if (Thread.currentThread().isInterrupted()
-                    || databases.of(organisation, ChannelSumRepository::addPortion)) {
+                    || databases.inTransaction(organisation, channelSumRepositoryFactory::addPortion)) {
                 return;
             }
         }

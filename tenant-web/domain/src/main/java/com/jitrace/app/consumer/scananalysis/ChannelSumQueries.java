@@ -3,6 +3,8 @@ package com.jitrace.app.consumer.scananalysis;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,27 +21,13 @@ public final class ChannelSumQueries {
 
     private static final Sql CHECKS_VERSION = QueryCache.versionOf("check_day");
 
-    private final Session session;
     private final long firstDay;
+    private final Session session;
 
     private ChannelSumQueries(Session session, long firstDay) {
         this.session = session;
+
         this.firstDay = firstDay;
-    }
-
-    /** Empty while the sums are being made, and if a server with a faster clock has counted a later day. */
-    public static Optional<ChannelSumQueries> ifUsable(Session session, long firstDay, long today) {
-        Sql later = Sql.of(
-                "SELECT EXISTS (SELECT 1 FROM channel_sum WHERE kind IN (?) AND days = 1 AND first_day > ?)",
-                List.of(ChannelSumKind.CHECKS.name(), ChannelSumKind.DAY.name()),
-                today);
-        return areComplete(session) && later.number(session) == 0
-                ? Optional.of(new ChannelSumQueries(session, firstDay))
-                : Optional.empty();
-    }
-
-    static Chore.Schedule untilComplete() {
-        return (session, look) -> areComplete(session) ? Chore.NEVER : look.now();
     }
 
     private static boolean areComplete(Session session) {
@@ -48,10 +36,6 @@ public final class ChannelSumQueries {
                                 CHECKS_VERSION)
                         .number(session)
                 > 0;
-    }
-
-    static long checksVersion(Session session) {
-        return CHECKS_VERSION.number(session);
     }
 
     /** Those above 0, by their name. */
@@ -88,5 +72,35 @@ public final class ChannelSumQueries {
     private Map<String, Sum> sums(Sql query) {
         return query.list(session, row -> Map.entry(row.getString(1), new Sum(row.getLong(2), row.getLong(3)))).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Holds what each {@link ChannelSumQueries} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final Session session;
+
+        @Inject
+        Factory(Session session) {
+            this.session = session;
+        }
+
+        /** Empty while the sums are being made, and if a server with a faster clock has counted a later day. */
+        public Optional<ChannelSumQueries> ifUsable(long firstDay, long today) {
+            Sql later = Sql.of(
+                    "SELECT EXISTS (SELECT 1 FROM channel_sum WHERE kind IN (?) AND days = 1 AND first_day > ?)",
+                    List.of(ChannelSumKind.CHECKS.name(), ChannelSumKind.DAY.name()),
+                    today);
+            return areComplete(session) && later.number(session) == 0
+                    ? Optional.of(new ChannelSumQueries(session, firstDay))
+                    : Optional.empty();
+        }
+
+        Chore.Schedule untilComplete() {
+            return look -> areComplete(session) ? Chore.NEVER : look.now();
+        }
+
+        long checksVersion() {
+            return CHECKS_VERSION.number(session);
+        }
     }
 }

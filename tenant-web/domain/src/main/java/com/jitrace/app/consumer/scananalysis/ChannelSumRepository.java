@@ -1,6 +1,8 @@
 package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -37,15 +39,18 @@ final class ChannelSumRepository {
         }
     }
 
-    private final Session session;
     private final Progress progress;
+    private final Session session;
+    private final ChannelSumQueries.Factory channelSumQueriesFactory;
     private final ChannelSumChanges changes = new ChannelSumChanges();
     private final Set<CheckHistoryRepository.Item> changingItems = new LinkedHashSet<>();
     private boolean checksChanged;
 
     /** Takes the lock. */
-    ChannelSumRepository(Session session) {
+    ChannelSumRepository(ChannelSumQueries.Factory channelSumQueriesFactory, Session session) {
+        this.channelSumQueriesFactory = channelSumQueriesFactory;
         this.session = session;
+
         this.progress = Sql.of("SELECT * FROM channel_sum_progress WHERE id = 1 FOR UPDATE")
                 .first(session, Progress.class)
                 .orElseThrow();
@@ -126,26 +131,8 @@ final class ChannelSumRepository {
                 .list(session, ChannelSumChanges.Checks.class);
     }
 
-    /** Deletes some of the sums that begin before this day. */
-    static void forgetBefore(Session session, long day, int rowsMax) {
-        Sql.of(
-                        "DELETE FROM channel_sum WHERE kind IN (?) AND days IN (1, ?) AND first_day < ? LIMIT ?",
-                        Stream.of(ChannelSumKind.values())
-                                .map(ChannelSumKind::name)
-                                .toList(),
-                        ChannelSumChanges.BLOCK_DAYS,
-                        day,
-                        rowsMax)
-                .execute(session);
-    }
-
-    /** Does the next portion, as the only work of its transaction; returns whether the sums were complete. */
-    static boolean addPortion(Session session) {
-        return new ChannelSumRepository(session).addPortion();
-    }
-
-    private boolean addPortion() {
-        long version = ChannelSumQueries.checksVersion(session);
+    private boolean addNextPortion() {
+        long version = channelSumQueriesFactory.checksVersion();
         if (version != progress.checksVersion()) {
             advance(Sql.of(
                     "stage = ?, last_day = -1, last_ref = '', last_item = -1, checks_version = ?",
@@ -211,5 +198,40 @@ final class ChannelSumRepository {
 
     private void advance(Sql columns) {
         Sql.of("UPDATE channel_sum_progress SET ? WHERE id = 1", columns).execute(session);
+    }
+
+    /** Holds what each {@link ChannelSumRepository} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final ChannelSumQueries.Factory channelSumQueriesFactory;
+        private final Session session;
+
+        @Inject
+        Factory(ChannelSumQueries.Factory channelSumQueriesFactory, Session session) {
+            this.channelSumQueriesFactory = channelSumQueriesFactory;
+            this.session = session;
+        }
+
+        ChannelSumRepository create() {
+            return new ChannelSumRepository(channelSumQueriesFactory, session);
+        }
+
+        /** Deletes some of the sums that begin before this day. */
+        void forgetBefore(long day, int rowsMax) {
+            Sql.of(
+                            "DELETE FROM channel_sum WHERE kind IN (?) AND days IN (1, ?) AND first_day < ? LIMIT ?",
+                            Stream.of(ChannelSumKind.values())
+                                    .map(ChannelSumKind::name)
+                                    .toList(),
+                            ChannelSumChanges.BLOCK_DAYS,
+                            day,
+                            rowsMax)
+                    .execute(session);
+        }
+
+        /** Does the next portion, as the only work of its transaction; returns whether the sums were complete. */
+        boolean addPortion() {
+            return new ChannelSumRepository(channelSumQueriesFactory, session).addNextPortion();
+        }
     }
 }

@@ -5,6 +5,8 @@ import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -27,7 +29,6 @@ final class CheckBatchRepository {
     /** A named region, a guessed one, or none. */
     private record Place(String region, boolean guessed) {}
 
-    private final Session session;
     private final List<List<?>> itemDays = new ArrayList<>();
     private final List<List<?>> itemCities = new ArrayList<>();
     private final List<List<?>> items = new ArrayList<>();
@@ -38,11 +39,19 @@ final class CheckBatchRepository {
     private final Set<CheckHistoryRepository.Item> outside = new LinkedHashSet<>();
     private final ChannelSumRepository sums;
     private final Instant now;
+    private final Session session;
+    private final SiteQueries siteQueries;
     private @Nullable ZoneId zone;
 
-    CheckBatchRepository(Session session, Instant now) {
+    CheckBatchRepository(
+            ChannelSumRepository.Factory channelSumRepositoryFactory,
+            SiteQueries siteQueries,
+            Session session,
+            Instant now) {
+        this.siteQueries = siteQueries;
         this.session = session;
-        this.sums = new ChannelSumRepository(session);
+
+        this.sums = channelSumRepositoryFactory.create();
         this.now = now;
     }
 
@@ -53,7 +62,7 @@ final class CheckBatchRepository {
             return 0;
         }
         if (zone == null) {
-            zone = SiteQueries.zone(session);
+            zone = siteQueries.zone();
         }
         long start = Duration.ofDays(check.epochDay()).toMillis();
         Instant at = Instant.ofEpochMilli(
@@ -308,12 +317,31 @@ final class CheckBatchRepository {
         return Divisions.known(area) ? area : "";
     }
 
-    /** Deletes some of the rows that are past their term; the sums without days stay. */
-    static void forgetOld(Session session, long today) {
-        for (String table : List.of("item_check_day", "item_check_city", "item_sighting")) {
-            Sql.of("DELETE FROM " + table + " WHERE epoch_day < ? LIMIT ?", today - KEPT_DAYS, FORGOTTEN_ROWS_MAX)
-                    .execute(session);
+    /** Holds what each {@link CheckBatchRepository} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final ChannelSumRepository.Factory channelSumRepositoryFactory;
+        private final SiteQueries siteQueries;
+        private final Session session;
+
+        @Inject
+        Factory(ChannelSumRepository.Factory channelSumRepositoryFactory, SiteQueries siteQueries, Session session) {
+            this.channelSumRepositoryFactory = channelSumRepositoryFactory;
+            this.siteQueries = siteQueries;
+            this.session = session;
         }
-        ChannelSumRepository.forgetBefore(session, today - KEPT_DAYS, FORGOTTEN_ROWS_MAX);
+
+        CheckBatchRepository create(Instant now) {
+            return new CheckBatchRepository(channelSumRepositoryFactory, siteQueries, session, now);
+        }
+
+        /** Deletes some of the rows that are past their term; the sums without days stay. */
+        void forgetOld(long today) {
+            for (String table : List.of("item_check_day", "item_check_city", "item_sighting")) {
+                Sql.of("DELETE FROM " + table + " WHERE epoch_day < ? LIMIT ?", today - KEPT_DAYS, FORGOTTEN_ROWS_MAX)
+                        .execute(session);
+            }
+            channelSumRepositoryFactory.forgetBefore(today - KEPT_DAYS, FORGOTTEN_ROWS_MAX);
+        }
     }
 }

@@ -1,6 +1,8 @@
 package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -15,7 +17,8 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** The histories of a brand's items, in the caller's transaction on its database. */
-public record CheckHistoryRepository(Session session) {
+@Dependent
+public class CheckHistoryRepository {
     private static final List<String> COLUMNS = Stream.concat(
                     Stream.of(
                             "checks",
@@ -39,6 +42,15 @@ public record CheckHistoryRepository(Session session) {
             .toList();
 
     record Item(String ref, int index) {}
+
+    private final Session session;
+    private final FirstCheckRepository firstCheckRepository;
+
+    @Inject
+    CheckHistoryRepository(Session session, FirstCheckRepository firstCheckRepository) {
+        this.session = session;
+        this.firstCheckRepository = firstCheckRepository;
+    }
 
     /** The history with its points as of this time, in milliseconds since 1970. */
     public History of(String ref, int index, long now) {
@@ -77,13 +89,13 @@ public record CheckHistoryRepository(Session session) {
 
     /** The caller must store each of them. */
     Map<Item, History> lock(List<Item> items) {
-        FirstCheckRepository log = new FirstCheckRepository(session);
-        log.lock();
+
+        firstCheckRepository.lock();
         Map<Item, History> histories = read(items, " FOR UPDATE");
         List<Item> added =
                 items.stream().filter(item -> !histories.containsKey(item)).toList();
         added.forEach(item -> histories.put(item, History.NONE));
-        log.add(added);
+        firstCheckRepository.add(added);
         return histories;
     }
 

@@ -1,16 +1,26 @@
 package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import org.hibernate.Session;
 
 /** Sums up the checks whose city is known, in the caller's transaction on the brand's database. The sums by region include them. */
-public record CityCheckQueries(Session session) {
+@Dependent
+public class CityCheckQueries {
     public static final List<String> EXPORTED_TABLES = List.of("item_check_city");
 
     /** @param epochDay days since 1970, UTC */
     public record CityDay(long epochDay, String place, String division, int checks) {}
+
+    private final Session session;
+
+    @Inject
+    CityCheckQueries(Session session) {
+        this.session = session;
+    }
 
     /** @param condition on {@code epoch_day}, {@code product_id} and {@code place} */
     public Map<String, Long> byCity(Sql condition) {

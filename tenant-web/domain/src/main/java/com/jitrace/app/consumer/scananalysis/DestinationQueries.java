@@ -2,6 +2,8 @@ package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +15,8 @@ import org.hibernate.Session;
  *
  * @param firstDay with {@code lastDay}, the period in which a partner's lots are added up; days since 1970, UTC
  */
-public record DestinationQueries(Session session, long firstDay, long lastDay) {
+public record DestinationQueries(
+        SightingRepository.Factory sightingRepositoryFactory, Session session, long firstDay, long lastDay) {
 
     private static final String DESTINATION = "IF(place = origin AND division <> '', division, place)";
     private static final String NAMED = "concern IN ('NONE', 'OUTSIDE') AND NOT guessed";
@@ -63,12 +66,12 @@ public record DestinationQueries(Session session, long firstDay, long lastDay) {
 
     /** The partner's unsold items that were checked with a place in the period. */
     public SightingRepository ofPartner(String party) {
-        return new SightingRepository(session, Sql.of("holder = ? AND ? AND " + NAMED, party, inPeriod()));
+        return sightingRepositoryFactory.create(Sql.of("holder = ? AND ? AND " + NAMED, party, inPeriod()));
     }
 
     /** The same for a lot, at any time. */
     public SightingRepository ofLot(SightingRepository.PartnerLot lot) {
-        return new SightingRepository(session, lot.condition()).and(NAMED);
+        return sightingRepositoryFactory.create(lot.condition()).and(NAMED);
     }
 
     public SightingRepository onRoute(SightingRepository some, Route route) {
@@ -99,5 +102,22 @@ public record DestinationQueries(Session session, long firstDay, long lastDay) {
 
     private Sql inPeriod() {
         return Sql.of("epoch_day BETWEEN ? AND ?", firstDay, lastDay);
+    }
+
+    /** Holds what each {@link DestinationQueries} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final SightingRepository.Factory sightingRepositoryFactory;
+        private final Session session;
+
+        @Inject
+        Factory(SightingRepository.Factory sightingRepositoryFactory, Session session) {
+            this.sightingRepositoryFactory = sightingRepositoryFactory;
+            this.session = session;
+        }
+
+        public DestinationQueries create(long firstDay, long lastDay) {
+            return new DestinationQueries(sightingRepositoryFactory, session, firstDay, lastDay);
+        }
     }
 }

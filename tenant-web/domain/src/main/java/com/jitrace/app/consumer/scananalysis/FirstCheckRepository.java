@@ -2,6 +2,8 @@ package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -9,9 +11,17 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** A short log of the items that got a history, from which each web node renews its {@link KnownChecks}. */
-record FirstCheckRepository(Session session) {
+@Dependent
+class FirstCheckRepository {
     static final QueryCache.Query<Long> LAST_NUMBER = new QueryCache.Query<>("first_check");
     static final int KEPT_ROWS = 200;
+
+    private final Session session;
+
+    @Inject
+    FirstCheckRepository(Session session) {
+        this.session = session;
+    }
 
     /** Lets the writers of histories take turns, so that rows are committed in the order of their numbers. */
     void lock() {

@@ -11,7 +11,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import org.hibernate.Session;
 
 /** Caches which of a brand's items have a history. Most scans are an item's first, and then need no query. */
 @ApplicationScoped
@@ -46,32 +45,39 @@ public class KnownChecks {
     private final Cache<PageKey, BitSet> pages =
             Caffeine.newBuilder().maximumSize(PAGES_MAX).executor(Runnable::run).build();
     private final QueryCache cache;
+    private final CheckHistoryRepository checkHistoryRepository;
+    private final FirstCheckRepository firstCheckRepository;
 
     @Inject
-    KnownChecks(QueryCache cache) {
+    KnownChecks(
+            QueryCache cache,
+            CheckHistoryRepository checkHistoryRepository,
+            FirstCheckRepository firstCheckRepository) {
         this.cache = cache;
+        this.checkHistoryRepository = checkHistoryRepository;
+        this.firstCheckRepository = firstCheckRepository;
     }
 
     /** Like {@link CheckHistoryRepository#of}; a first check at another web node shows after the {@link QueryCache}'s delay. Call it without a transaction. */
-    public History of(Session session, OrganisationId brand, String ref, int index, long now) {
-        long last = cache.get(session, FirstCheckRepository.LAST_NUMBER, List.of(), new FirstCheckRepository(session)::lastNumber);
+    public History of(OrganisationId brand, String ref, int index, long now) {
+        long last = cache.get(FirstCheckRepository.LAST_NUMBER, List.of(), firstCheckRepository::lastNumber);
         PageKey key = new PageKey(positions.get(brand, unknown -> new Position(last)), ref, index / PAGE_ITEMS);
         return Optional.ofNullable(key.brand().number >= last ? pages.getIfPresent(key) : null)
-                .or(() -> renewed(session, brand, key, last))
+                .or(() -> renewed(brand, key, last))
                 .filter(page -> !page.get(index % PAGE_ITEMS))
                 .map(page -> History.NONE.on(Duration.ofMillis(now).toDays()))
-                .orElseGet(() -> new CheckHistoryRepository(session).of(ref, index, now));
+                .orElseGet(() -> checkHistoryRepository.of(ref, index, now));
     }
 
     /** Never waits for the lock, because its holder may hang in the database. */
-    private Optional<BitSet> renewed(Session session, OrganisationId brand, PageKey key, long last) {
+    private Optional<BitSet> renewed(OrganisationId brand, PageKey key, long last) {
         Position position = key.brand();
         if (!position.lock.tryLock()) {
             return Optional.empty();
         }
         try {
             if (position.number < last) {
-                Optional<List<CheckHistoryRepository.Item>> added = new FirstCheckRepository(session).between(position.number, last);
+                Optional<List<CheckHistoryRepository.Item>> added = firstCheckRepository.between(position.number, last);
                 if (added.isEmpty()) {
                     positions.invalidate(brand);
                     return Optional.empty();
@@ -80,7 +86,7 @@ public class KnownChecks {
                 position.number = last;
             }
             BitSet page = Optional.ofNullable(pages.getIfPresent(key))
-                    .orElseGet(() -> new CheckHistoryRepository(session).among(key.ref(), key.number() * PAGE_ITEMS, PAGE_ITEMS));
+                    .orElseGet(() -> checkHistoryRepository.among(key.ref(), key.number() * PAGE_ITEMS, PAGE_ITEMS));
             pages.put(key, page);
             return Optional.of(page);
         } finally {

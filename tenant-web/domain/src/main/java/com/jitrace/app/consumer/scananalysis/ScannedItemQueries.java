@@ -1,13 +1,22 @@
 package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.LocalDate;
 import java.util.List;
 import org.hibernate.Session;
 
 /** Counts the items that were checked on some days. */
-public final class ScannedItemQueries {
-    private ScannedItemQueries() {}
+@Dependent
+public class ScannedItemQueries {
+
+    private final Session session;
+
+    @Inject
+    ScannedItemQueries(Session session) {
+        this.session = session;
+    }
 
     public static boolean areKept(LocalDate day, LocalDate today) {
         return !day.isBefore(today.minusDays(CheckBatchRepository.KEPT_DAYS));
@@ -17,7 +26,7 @@ public final class ScannedItemQueries {
      * @param batches a subquery for their refs
      * @param countries none for everywhere; checks without a place always count
      */
-    public static long count(Session session, Sql batches, LocalDate first, LocalDate last, List<String> countries) {
+    public long count(Sql batches, LocalDate first, LocalDate last, List<String> countries) {
         Sql checked = Sql.of(
                         "ref IN (?) AND epoch_day BETWEEN ? AND ? AND checks > 0",
                         batches,

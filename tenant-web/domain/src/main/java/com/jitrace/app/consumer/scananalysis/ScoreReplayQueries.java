@@ -2,6 +2,8 @@ package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.function.Consumer;
@@ -64,6 +66,21 @@ public record ScoreReplayQueries(Session session, Thresholds thresholds) {
             for (int i = 0; i < times; i++) {
                 score = score.plus(addition, beforeRelease, thresholds);
             }
+        }
+    }
+
+    /** Holds what each {@link ScoreReplayQueries} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final Session session;
+
+        @Inject
+        Factory(Session session) {
+            this.session = session;
+        }
+
+        public ScoreReplayQueries create(Thresholds thresholds) {
+            return new ScoreReplayQueries(session, thresholds);
         }
     }
 }

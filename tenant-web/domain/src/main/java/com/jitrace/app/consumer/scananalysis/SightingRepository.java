@@ -2,13 +2,16 @@ package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Some of the places at which a brand's items were checked, in the caller's transaction on its database. */
-public record SightingRepository(Session session, Sql condition) {
+public record SightingRepository(
+        ChannelSumRepository.Factory channelSumRepositoryFactory, Session session, Sql condition) {
     /**
      * Counts the voices among rows of {@code item_sighting}: their items, but at most one for each {@link Source}. Second sources count too, so that
      * a network that checks each item first does not silence the others.
@@ -62,7 +65,7 @@ public record SightingRepository(Session session, Sql condition) {
     }
 
     public SightingRepository and(String more, Object... values) {
-        return new SightingRepository(session, condition.andIf(true, more, values));
+        return new SightingRepository(channelSumRepositoryFactory, session, condition.andIf(true, more, values));
     }
 
     public SightingRepository with(Concern... concerns) {
@@ -184,17 +187,10 @@ public record SightingRepository(Session session, Sql condition) {
     }
 
     private void change(Sql... statements) {
-        ChannelSumRepository sums = new ChannelSumRepository(session);
+        ChannelSumRepository sums = channelSumRepositoryFactory.create();
         sums.willChange(condition);
         Stream.of(statements).forEach(statement -> statement.execute(session));
         sums.store();
-    }
-
-    /** Whether a second source has seen the same. */
-    static boolean isConfirmed(Session session, GoodsSighted sighted) {
-        return Sql.of("SELECT MAX(second_source_hash) FROM item_sighting WHERE ?", rowOf(sighted))
-                        .number(session)
-                > 0;
     }
 
     static Sql rowOf(GoodsSighted sighted) {
@@ -208,11 +204,6 @@ public record SightingRepository(Session session, Sql condition) {
                 sighted.concern());
     }
 
-    /** The sightings of testers. */
-    public static SightingRepository ofTesters(Session session) {
-        return new SightingRepository(session, GoodsMarkRepository.isTester("item_sighting"));
-    }
-
     private List<String> mostFrequent(String column, int rowsMax) {
         return Sql.of(
                         "SELECT " + column + " FROM item_sighting WHERE ? AND " + column
@@ -220,5 +211,35 @@ public record SightingRepository(Session session, Sql condition) {
                         condition,
                         rowsMax)
                 .texts(session);
+    }
+
+    /** Holds what each {@link SightingRepository} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final ChannelSumRepository.Factory channelSumRepositoryFactory;
+        private final Session session;
+
+        @Inject
+        Factory(ChannelSumRepository.Factory channelSumRepositoryFactory, Session session) {
+            this.channelSumRepositoryFactory = channelSumRepositoryFactory;
+            this.session = session;
+        }
+
+        public SightingRepository create(Sql condition) {
+            return new SightingRepository(channelSumRepositoryFactory, session, condition);
+        }
+
+        /** Whether a second source has seen the same. */
+        boolean isConfirmed(GoodsSighted sighted) {
+            return Sql.of("SELECT MAX(second_source_hash) FROM item_sighting WHERE ?", rowOf(sighted))
+                            .number(session)
+                    > 0;
+        }
+
+        /** The sightings of testers. */
+        public SightingRepository ofTesters() {
+            return new SightingRepository(
+                    channelSumRepositoryFactory, session, GoodsMarkRepository.isTester("item_sighting"));
+        }
     }
 }

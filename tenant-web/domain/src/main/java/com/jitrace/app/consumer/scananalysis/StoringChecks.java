@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Writes checks into a brand's database, scores their codes, and publishes what the brand should hear of. */
 @ApplicationScoped
@@ -26,13 +25,29 @@ public class StoringChecks {
     private final Events events;
     private final Keyring keyring;
     private final Clock clock;
+    private final AlertThresholdRepository alertThresholdRepository;
+    private final CheckBatchRepository.Factory checkBatchRepositoryFactory;
+    private final CheckHistoryRepository checkHistoryRepository;
+    private final SightingRepository.Factory sightingRepositoryFactory;
 
     @Inject
-    StoringChecks(Databases databases, Events events, Keyring keyring, Clock clock) {
+    StoringChecks(
+            Databases databases,
+            Events events,
+            Keyring keyring,
+            Clock clock,
+            AlertThresholdRepository alertThresholdRepository,
+            CheckBatchRepository.Factory checkBatchRepositoryFactory,
+            CheckHistoryRepository checkHistoryRepository,
+            SightingRepository.Factory sightingRepositoryFactory) {
         this.keyring = keyring;
         this.clock = clock;
         this.databases = databases;
         this.events = events;
+        this.alertThresholdRepository = alertThresholdRepository;
+        this.checkBatchRepositoryFactory = checkBatchRepositoryFactory;
+        this.checkHistoryRepository = checkHistoryRepository;
+        this.sightingRepositoryFactory = sightingRepositoryFactory;
     }
 
     /** Stores checks of this brand's items in one transaction; those of one item must be in the order of their days. */
@@ -46,34 +61,33 @@ public class StoringChecks {
                                 check.item().ref(), check.item().index()),
                         LinkedHashMap::new,
                         Collectors.toList()));
-        databases.of(brand, session -> {
-            Thresholds thresholds = Thresholds.of(session);
-            DerivedKeys keys = keyring.derived(session, brand);
-            Map<CheckHistoryRepository.Item, History> histories = new CheckHistoryRepository(session).lock(List.copyOf(byItem.keySet()));
-            CheckBatchRepository rows = new CheckBatchRepository(session, clock.instant());
+        databases.inTransaction(brand, () -> {
+            Thresholds thresholds = alertThresholdRepository.find();
+            DerivedKeys keys = keyring.derived(brand);
+            Map<CheckHistoryRepository.Item, History> histories =
+                    checkHistoryRepository.lock(List.copyOf(byItem.keySet()));
+            CheckBatchRepository rows = checkBatchRepositoryFactory.create(clock.instant());
             byItem.forEach((item, ofItem) -> histories.put(
-                    item, add(session, rows, Objects.requireNonNull(histories.get(item)), ofItem, thresholds, keys)));
+                    item, add(rows, Objects.requireNonNull(histories.get(item)), ofItem, thresholds, keys)));
             rows.store();
             rows.sighted().stream()
-                    .filter(sighted ->
-                            Objects.requireNonNull(histories.get(new CheckHistoryRepository.Item(sighted.batch(), sighted.item())))
-                                            .sources()
-                                    > 1)
-                    .filter(sighted -> SightingRepository.isConfirmed(session, sighted))
-                    .forEach(sighted -> events.publish(session, new SightingConfirmed(sighted)));
-            new CheckHistoryRepository(session).store(histories);
-            checks.stream().mapToLong(Check::epochDay).min().ifPresent(day -> CheckBatchRepository.forgetOld(session, day));
+                    .filter(sighted -> Objects.requireNonNull(histories.get(
+                                            new CheckHistoryRepository.Item(sighted.batch(), sighted.item())))
+                                    .sources()
+                            > 1)
+                    .filter(sighted -> sightingRepositoryFactory.isConfirmed(sighted))
+                    .forEach(sighted -> events.publish(new SightingConfirmed(sighted)));
+            checkHistoryRepository.store(histories);
+            checks.stream()
+                    .mapToLong(Check::epochDay)
+                    .min()
+                    .ifPresent(day -> checkBatchRepositoryFactory.forgetOld(day));
             return true;
         });
     }
 
     private History add(
-            Session session,
-            CheckBatchRepository rows,
-            History before,
-            List<Check> checks,
-            Thresholds thresholds,
-            DerivedKeys keys) {
+            CheckBatchRepository rows, History before, List<Check> checks, Thresholds thresholds, DerivedKeys keys) {
         CheckedItem item = checks.getFirst().item();
         boolean watched = before.mark().isWatched() && item.way().mark() != GoodsMark.TESTER;
         History history = before;
@@ -82,10 +96,9 @@ public class StoringChecks {
             history = history.plus(check, sourceHash, thresholds);
             // a code that is copied, shown in public, on a tester or on an emptied package says nothing about where its
             // item is
-            rows.add(check, sourceHash, watched && !check.afterOpening())
-                    .ifPresent(sighted -> events.publish(session, sighted));
+            rows.add(check, sourceHash, watched && !check.afterOpening()).ifPresent(sighted -> events.publish(sighted));
             if (watched && check.afterOpening()) {
-                events.publish(session, OpenedItemChecked.of(check));
+                events.publish(OpenedItemChecked.of(check));
             }
         }
 
@@ -94,14 +107,12 @@ public class StoringChecks {
         boolean told = score.level() == Level.ALERT && checks.stream().anyMatch(Check::afterOpening);
         if (score.level() != Level.NONE && watched && !told) {
             int points = (int) Math.round(score.total());
-            events.publish(
-                    session,
-                    new CodeSuspected(
-                            item.ref(),
-                            item.index(),
-                            history.checks(),
-                            points,
-                            score.level().name()));
+            events.publish(new CodeSuspected(
+                    item.ref(),
+                    item.index(),
+                    history.checks(),
+                    points,
+                    score.level().name()));
         }
         return history;
     }

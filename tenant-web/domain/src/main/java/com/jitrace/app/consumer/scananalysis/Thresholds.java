@@ -1,10 +1,8 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * From where a brand wants to be told.
@@ -39,25 +37,5 @@ public record Thresholds(int alertPoints, int amberPoints, boolean redByHand, in
                 .filter(inRange -> !inRange.getValue())
                 .map(Map.Entry::getKey)
                 .toList();
-    }
-
-    /** Reads them in a transaction on the brand's database. */
-    public static Thresholds of(Session session) {
-        return Sql.of(
-                        "SELECT alert_points, amber_points, red_by_hand, diverted_items, diverted_percent FROM alert_threshold")
-                .list(
-                        session,
-                        row -> new Thresholds(
-                                row.getInt(1), row.getInt(2), row.getBoolean(3), row.getInt(4), row.getInt(5)))
-                .stream()
-                .findFirst()
-                .orElse(DEFAULT);
-    }
-
-    public void store(Session session) {
-        Sql.of(
-                        "REPLACE INTO alert_threshold (id, alert_points, amber_points, red_by_hand, diverted_items, diverted_percent) VALUES (1, ?)",
-                        List.of(alertPoints, amberPoints, redByHand, divertedItems, divertedPercent))
-                .execute(session);
     }
 }

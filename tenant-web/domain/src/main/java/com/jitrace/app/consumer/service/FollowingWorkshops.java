@@ -16,21 +16,30 @@ import com.jitrace.app.sync.outbox.SubmissionRefused;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
+import org.hibernate.Session;
 
 /** Appoints a workshop with its admission and dismisses it with its partnership's end. Takes back the entry of a repair that the chain has refused. */
 @ApplicationScoped
 class FollowingWorkshops implements Subscriber {
-    private record RefusedRepair(String partyId, String words) {}
 
     private final Databases databases;
     private final Organisations organisations;
     private final Notifying notifying;
+    private final Session session;
+    private final ServiceEntryRepository serviceEntryRepository;
 
     @Inject
-    FollowingWorkshops(Databases databases, Organisations organisations, Notifying notifying) {
+    FollowingWorkshops(
+            Databases databases,
+            Organisations organisations,
+            Notifying notifying,
+            Session session,
+            ServiceEntryRepository serviceEntryRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.notifying = notifying;
+        this.session = session;
+        this.serviceEntryRepository = serviceEntryRepository;
     }
 
     @Override
@@ -65,10 +74,8 @@ class FollowingWorkshops implements Subscriber {
 
     private void takeBack(OrganisationId brand, StoredEvent event) {
         long submission = event.as(SubmissionRefused.class).submission();
-        for (RefusedRepair repair : databases.read(
-                brand,
-                session -> Sql.of("SELECT party_id, words FROM service_entry WHERE submission = ?", submission)
-                        .list(session, RefusedRepair.class))) {
+        for (ServiceEntryRepository.RefusedRepair repair :
+                databases.readOnly(brand, () -> serviceEntryRepository.ofSubmission(submission))) {
             String numbers = repair.words()
                     .substring(repair.words().lastIndexOf(':') + 1)
                     .strip();
@@ -89,7 +96,7 @@ class FollowingWorkshops implements Subscriber {
     }
 
     private void change(OrganisationId brand, Sql statement) {
-        databases.of(brand, session -> {
+        databases.inTransaction(brand, () -> {
             statement.execute(session);
             return true;
         });

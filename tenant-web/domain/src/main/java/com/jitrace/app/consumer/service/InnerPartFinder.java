@@ -11,8 +11,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.BlockedContents;
 import com.jitrace.app.supply.link.SupplyOriginService;
 import com.jitrace.app.supply.source.PartSource;
-import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.ItemName;
@@ -56,6 +56,8 @@ class InnerPartFinder {
     private final SupplyOriginService origins;
     private final ServicePartRepository serviceParts;
     private final ReadModelQueries readModelQueries;
+    private final BlockedContents.Factory blockedContentsFactory;
+    private final PartQueries partQueries;
 
     @Inject
     InnerPartFinder(
@@ -63,12 +65,16 @@ class InnerPartFinder {
             CodeLookup codeLookup,
             SupplyOriginService origins,
             ServicePartRepository serviceParts,
-            ReadModelQueries readModelQueries) {
+            ReadModelQueries readModelQueries,
+            BlockedContents.Factory blockedContentsFactory,
+            PartQueries partQueries) {
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.origins = origins;
         this.serviceParts = serviceParts;
         this.readModelQueries = readModelQueries;
+        this.blockedContentsFactory = blockedContentsFactory;
+        this.partQueries = partQueries;
     }
 
     /** Empty unless the scanned part is inside a bought part of the item now: by its maker's record, or by an earlier swap. */
@@ -94,23 +100,21 @@ class InnerPartFinder {
                 .findFirst()
                 .map(newest -> newest.newLabel().equals(part.hash()))
                 .orElseGet(() -> !databases
-                        .read(
+                        .readOnly(
                                 original.batch().brand(),
-                                session -> new PartQueries(session)
-                                        .inside(
-                                                item.ref(),
-                                                new Run.Span(item.index(), item.index()),
-                                                original.batch().ref(),
-                                                original.index()))
+                                () -> partQueries.inside(
+                                        item.ref(),
+                                        new Run.Span(item.index(), item.index()),
+                                        original.batch().ref(),
+                                        original.index()))
                         .isEmpty());
     }
 
     private List<Original> originals(IssuedItem item) {
         return databases
-                .read(
+                .readOnly(
                         item.brand(),
-                        session -> new PartQueries(session)
-                                .codedContents(item.ref(), new Run.Span(item.index(), item.index())))
+                        () -> partQueries.codedContents(item.ref(), new Run.Span(item.index(), item.index())))
                 .stream()
                 .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())
                         .mapToObj(index -> new ItemName(some.ref(), index)))
@@ -131,7 +135,7 @@ class InnerPartFinder {
     }
 
     LabelledPart labelled(IssuedItem item) {
-        Optional<PrintedSerial> serial = databases.read(item.brand(), session -> codeLookup.serial(session, item));
+        Optional<PrintedSerial> serial = databases.readOnly(item.brand(), () -> codeLookup.serial(item));
         return new LabelledPart(
                 item,
                 serial.map(PrintedSerial::gtin)
@@ -143,12 +147,14 @@ class InnerPartFinder {
 
     /** False if its brand has not released it, has built it in, or has ended, held or recalled it. */
     boolean isUsable(IssuedItem spare) {
-        return databases.read(
+        return databases.readOnly(
                 spare.brand(),
-                session -> Set.of(ItemState.RELEASED, ItemState.SOLD)
-                                .contains(readModelQueries.state(session, spare.ref(), spare.index())
+                () -> Set.of(ItemState.RELEASED, ItemState.SOLD)
+                                .contains(readModelQueries
+                                        .state(spare.ref(), spare.index())
                                         .status())
-                        && !new BlockedContents(session, readModelQueries)
+                        && !blockedContentsFactory
+                                .create(readModelQueries)
                                 .own(spare.ref(), new Run.Span(spare.index(), spare.index()))
                                 .has(spare.index()));
     }

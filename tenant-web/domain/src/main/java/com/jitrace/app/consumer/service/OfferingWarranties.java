@@ -1,10 +1,10 @@
 package com.jitrace.app.consumer.service;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,22 +21,21 @@ public class OfferingWarranties {
     public record OfferedWarranty(String product, String name, int months, String terms) {}
 
     private final UnitOfWork unitOfWork;
-    private final Catalogue catalogue;
+
+    private final WarrantyRepository warrantyRepository;
+    private final ProductRepository productRepository;
 
     @Inject
-    OfferingWarranties(UnitOfWork unitOfWork, Catalogue catalogue) {
+    OfferingWarranties(
+            UnitOfWork unitOfWork, WarrantyRepository warrantyRepository, ProductRepository productRepository) {
         this.unitOfWork = unitOfWork;
-        this.catalogue = catalogue;
+
+        this.warrantyRepository = warrantyRepository;
+        this.productRepository = productRepository;
     }
 
     public List<OfferedWarranty> all() {
-        return unitOfWork.inOwnDatabase(session -> Sql.of("""
-                SELECT p.id, p.name, w.months, w.terms FROM warranty w JOIN product p ON p.id = w.product_id
-                WHERE w.months > 0 AND w.id IN (SELECT MAX(id) FROM warranty GROUP BY product_id) ORDER BY p.name""")
-                .list(
-                        session,
-                        row -> new OfferedWarranty(
-                                row.getString(1), row.getString(2), row.getInt(3), row.getString(4))));
+        return unitOfWork.inTransaction(() -> warrantyRepository.offered());
     }
 
     /** @param months 0 for none */
@@ -46,20 +45,14 @@ public class OfferingWarranties {
         } else if (terms.length() > TERMS_CHARACTERS_MAX) {
             return Optional.of(CareRefusal.TERMS);
         }
-        return unitOfWork.inOwnDatabase(session -> {
-            Optional<Product> product = catalogue.find(session, Sql.ascii(productId));
+        return unitOfWork.inTransaction(() -> {
+            Optional<Product> product = productRepository.find(AsciiColumn.searchValue(productId));
             if (product.isEmpty()) {
                 return Optional.of(CareRefusal.PRODUCT);
             } else if (Warranty.monthsOfPack(product.get().sheet()).isPresent()) {
                 return Optional.of(CareRefusal.SET_BY_PACK);
             }
-            Sql.of(
-                            "INSERT INTO warranty (product_id, months, terms, set_at) VALUES (?, ?, ?, ?)",
-                            product.get().id(),
-                            months,
-                            terms.strip(),
-                            unitOfWork.now())
-                    .execute(session);
+            warrantyRepository.insert(product.get().id(), months, terms.strip(), unitOfWork.now());
             return Optional.empty();
         });
     }

@@ -22,11 +22,19 @@ public class ReadingServiceBooks {
 
     private final Databases databases;
     private final AskingPacks packs;
+    private final ServiceEntryRepository serviceEntryRepository;
+    private final WarrantyRepository warrantyRepository;
 
     @Inject
-    ReadingServiceBooks(Databases databases, AskingPacks packs) {
+    ReadingServiceBooks(
+            Databases databases,
+            AskingPacks packs,
+            ServiceEntryRepository serviceEntryRepository,
+            WarrantyRepository warrantyRepository) {
         this.databases = databases;
         this.packs = packs;
+        this.serviceEntryRepository = serviceEntryRepository;
+        this.warrantyRepository = warrantyRepository;
     }
 
     public ItemCare read(OwnableItem item, Language language) {
@@ -39,8 +47,8 @@ public class ReadingServiceBooks {
                                 .map(label -> new PackService(step.day(), label))
                                 .stream())
                 .toList();
-        return databases.read(
+        return databases.readOnly(
                 item.issued().brand(),
-                session -> new ItemCare(Warranty.of(session, item), ServiceEntry.of(session, item), steps));
+                () -> new ItemCare(Warranty.of(warrantyRepository, item), serviceEntryRepository.ofItem(item), steps));
     }
 }

@@ -98,7 +98,7 @@ public class ReplacementRecorder {
         Map<String, PartSource> byEntry = new HashMap<>();
         for (ServicePartRepository.ServicePart part : unitOfWork.readDatabaseOf(
                 book.item().issued().brand(),
-                session -> serviceParts.ofItem(book.item().id()))) {
+                () -> serviceParts.ofItem(book.item().id()))) {
             ItemNumbers.read(part.newItem())
                     .ifPresent(item -> sources.read(item.ref(), new Run.Span(item.first(), item.last()))
                             .forEach(source -> byEntry.put(part.entryId(), source)));

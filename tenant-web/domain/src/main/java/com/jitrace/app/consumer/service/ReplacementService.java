@@ -104,7 +104,7 @@ class ReplacementService {
         return fault(book, entry)
                 .or(() -> Optional.of(new SwappingParts.NotSwapped("", "repair.new-unusable"))
                         .filter(any -> !innerParts.isUsable(spare.item())))
-                .orElseGet(() -> unitOfWork.inDatabaseOf(item.issued().brand(), session -> {
+                .orElseGet(() -> unitOfWork.inDatabaseOf(item.issued().brand(), () -> {
                     recorder.store(item, entry, 0, stored);
                     return new SwappingParts.SwappedInside(
                             false,
@@ -124,7 +124,7 @@ class ReplacementService {
                 .orElseGet(() -> swapping.swap(
                         swap,
                         spares.refusal(swap.newPart()),
-                        (session, swapped) -> recorder.store(book.item(), entry, swapped.submission(), stored)));
+                        swapped -> recorder.store(book.item(), entry, swapped.submission(), stored)));
     }
 
     private static Optional<SwappingParts.Outcome> fault(WritingServiceBooks.OpenBook book, ServiceEntry entry) {

@@ -38,7 +38,7 @@ public class ServicePartRepository {
 
     /** Stores the part with its entry. */
     void add(OwnableItem item, ServiceEntry entry, long submission, ServicePart part) {
-        books.insert(session, item, entry, submission);
+        books.insert(item, entry, submission);
         Sql.of(
                         "INSERT INTO service_part (" + COLUMNS + ") VALUES (?)",
                         List.of(

@@ -3,12 +3,10 @@ package com.jitrace.app.consumer.service;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.time.LocalDate;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /**
  * The warranty of a sold item.
@@ -17,24 +15,19 @@ import org.hibernate.Session;
  * @param byBuyersWord whether no shop recorded the day of the sale
  */
 public record Warranty(LocalDate from, LocalDate until, String terms, boolean byBuyersWord) {
-    private record Offer(int months, String terms, long setAt) {}
 
     /** By the terms at the time of its sale. A product's first terms also cover earlier sales. */
-    static Optional<Warranty> of(Session session, OwnableItem item) {
+    static Optional<Warranty> of(WarrantyRepository warrantyRepository, OwnableItem item) {
         Verdict verdict = item.verdict();
         long soldAt = verdict.events().stream()
                 .filter(event -> !event.prior().status().equals(ItemState.SOLD))
                 .mapToLong(ItemEvent::happenedAt)
                 .max()
                 .orElse(0);
-        Optional<Offer> offer = verdict.productAsReleased()
+        Optional<WarrantyRepository.Offer> offer = verdict.productAsReleased()
                 .flatMap(Warranty::monthsOfPack)
-                .map(months -> new Offer(months, "", 0))
-                .or(() -> Sql.of(
-                                "SELECT months, terms, set_at FROM warranty WHERE product_id = ? ORDER BY id",
-                                item.issued().productId())
-                        .list(session, row -> new Offer(row.getInt(1), row.getString(2), row.getLong(3)))
-                        .stream()
+                .map(months -> new WarrantyRepository.Offer(months, "", 0))
+                .or(() -> warrantyRepository.offersOf(item.issued().productId()).stream()
                         .reduce((earlier, later) -> later.setAt() <= soldAt ? later : earlier));
         // the sale to a manufacturer starts none
         return verdict.sale()

@@ -14,7 +14,6 @@ import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -24,7 +23,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Lets a brand and its workshops write the service book of an item whose code they have. The book is in the brand's database. */
 @ApplicationScoped
@@ -46,6 +44,9 @@ public class WritingServiceBooks {
     private final Events events;
     private final Partnerships partnerships;
     private final CodeLookup codeLookup;
+    private final ServiceEntryRepository serviceEntryRepository;
+    private final WorkshopRepository workshopRepository;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
     WritingServiceBooks(
@@ -54,13 +55,19 @@ public class WritingServiceBooks {
             Organisations organisations,
             Events events,
             Partnerships partnerships,
-            CodeLookup codeLookup) {
+            CodeLookup codeLookup,
+            ServiceEntryRepository serviceEntryRepository,
+            WorkshopRepository workshopRepository,
+            PartnershipRepository partnershipRepository) {
         this.partnerships = partnerships;
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
         this.items = items;
         this.organisations = organisations;
         this.events = events;
+        this.serviceEntryRepository = serviceEntryRepository;
+        this.workshopRepository = workshopRepository;
+        this.partnershipRepository = partnershipRepository;
     }
 
     /** Empty for an unknown code and for a missing right alike. */
@@ -88,17 +95,18 @@ public class WritingServiceBooks {
 
     private boolean isWorkshop(OpenBook book) {
         IssuedItem item = book.item().issued();
-        Sql rights = Sql.of(
-                "SELECT COUNT(*) FROM workshop JOIN rm_authorisation ON to_party = party_id WHERE ? AND (products = '*' OR products LIKE ?)",
-                AppointingWorkshops.inForce(book.party(), unitOfWork.now()),
-                Sql.containing(item.productId()));
-        return !organisations.hasEnded(item.brand()) && unitOfWork.readDatabaseOf(item.brand(), rights::number) > 0;
+
+        return !organisations.hasEnded(item.brand())
+                && unitOfWork.readDatabaseOf(
+                                item.brand(),
+                                () -> workshopRepository.countWorkshopRights(book, unitOfWork.now(), item))
+                        > 0;
     }
 
     /** As the brand lists it, because the organisation of a listed partner has a suffix in its name. */
     String workshopName(OrganisationId brand, String party) {
         return unitOfWork
-                .readDatabaseOf(brand, session -> new PartnershipRepository(session).name(party))
+                .readDatabaseOf(brand, () -> partnershipRepository.name(party))
                 .orElse(unitOfWork.user().organisationName());
     }
 
@@ -117,8 +125,7 @@ public class WritingServiceBooks {
                 book.get().party(),
                 workshopName(item.issued().brand(), book.get().party()),
                 false);
-        return fault(item, entry)
-                .or(() -> unitOfWork.inDatabaseOf(item.issued().brand(), session -> add(session, item, entry)));
+        return fault(item, entry).or(() -> unitOfWork.inDatabaseOf(item.issued().brand(), () -> add(item, entry)));
     }
 
     /** Days may be one off, because the workshop's time zone is not that of the shop or of UTC. */
@@ -143,40 +150,21 @@ public class WritingServiceBooks {
         return item.verdict().recall().isPresent() && item.checked().way().withPartner();
     }
 
-    private Optional<CareRefusal> add(Session session, OwnableItem item, ServiceEntry entry) {
-        List<Boolean> same = Sql.of(
-                        "SELECT party_id = ? AND kind = ? AND epoch_day = ? AND words = ? FROM service_entry WHERE item = ? FOR UPDATE",
-                        entry.party(),
-                        entry.kind().name(),
-                        entry.day().toEpochDay(),
-                        entry.words(),
-                        item.id())
-                .list(session, row -> row.getBoolean(1));
+    private Optional<CareRefusal> add(OwnableItem item, ServiceEntry entry) {
+        List<Boolean> same = serviceEntryRepository.lockAndCompare(entry, item.id());
         if (same.contains(true)) {
             return Optional.empty();
         } else if (same.size() >= ENTRIES_MAX) {
             return Optional.of(CareRefusal.BOOK_FULL);
         }
-        insert(session, item, entry, 0);
+        insert(item, entry, 0);
         return Optional.empty();
     }
 
     /** @param submission that records a replaced part, or 0 */
-    void insert(Session session, OwnableItem item, ServiceEntry entry, long submission) {
-        Sql.of(
-                        "INSERT INTO service_entry (id, item, kind, epoch_day, words, party_id, workshop_name, written_at, submission) VALUES (?)",
-                        List.of(
-                                entry.id(),
-                                item.id(),
-                                entry.kind().name(),
-                                entry.day().toEpochDay(),
-                                entry.words(),
-                                entry.party(),
-                                entry.workshop(),
-                                item.now(),
-                                submission))
-                .execute(session);
-        events.publish(session, new ServiceRecorded(entry.id(), item.id(), entry.party()));
+    void insert(OwnableItem item, ServiceEntry entry, long submission) {
+        serviceEntryRepository.insert(entry, item.id(), item.now(), submission);
+        events.publish(new ServiceRecorded(entry.id(), item.id(), entry.party()));
     }
 
     /** Erases the entry's words. That there was an entry stays visible, so that a repair cannot be hidden from a buyer. */
@@ -186,13 +174,12 @@ public class WritingServiceBooks {
             return Optional.of(CareRefusal.NOT_A_WORKSHOP);
         }
         OpenBook book = opened.get();
-        return unitOfWork.inDatabaseOf(book.item().issued().brand(), session -> {
-            if (ServiceEntry.of(session, book.item()).stream()
+        return unitOfWork.inDatabaseOf(book.item().issued().brand(), () -> {
+            if (serviceEntryRepository.ofItem(book.item()).stream()
                     .noneMatch(entry -> entry.id().equals(id) && book.mayWithdraw(entry))) {
                 return Optional.of(CareRefusal.ENTRY);
             }
-            Sql.of("UPDATE service_entry SET withdrawn = TRUE, words = '' WHERE id = ?", id)
-                    .execute(session);
+            workshopRepository.withdrawEntry(id);
             return Optional.empty();
         });
     }

@@ -25,14 +25,22 @@ public class CheckingTaps {
     private final Events events;
     private final Keyring keyring;
     private final Clock clock;
+    private final TagTapRepository tagTapRepository;
 
     @Inject
-    CheckingTaps(TaggedItems tagged, Databases databases, Events events, Keyring keyring, Clock clock) {
+    CheckingTaps(
+            TaggedItems tagged,
+            Databases databases,
+            Events events,
+            Keyring keyring,
+            Clock clock,
+            TagTapRepository tagTapRepository) {
         this.keyring = keyring;
         this.tagged = tagged;
         this.databases = databases;
         this.events = events;
         this.clock = clock;
+        this.tagTapRepository = tagTapRepository;
     }
 
     /** The receipt; empty for a code without a tag. The counter is stored before it returns. */
@@ -45,15 +53,15 @@ public class CheckingTaps {
     }
 
     private Tap store(IssuedItem item, TagKeys keys, Optional<SunMessage> message, Visit visit) {
-        return databases.of(item.brand(), session -> {
-            TapHistory history = TapHistory.lock(session, item);
+        return databases.inTransaction(item.brand(), () -> {
+            TapHistory history = tagTapRepository.lock(item);
             long now = clock.millis();
-            int sourceHash = visit.source().hash(keyring.derived(session, item.brand()));
+            int sourceHash = visit.source().hash(keyring.derived(item.brand()));
             Tap tap = message.isPresent()
                     ? history.add(message.get(), sourceHash, browserHash(keys, message.get(), visit), now)
                     : history.addInvalid(now);
-            history.store(session);
-            history.doubt().ifPresent(doubt -> events.publish(session, doubt));
+            history.store();
+            history.doubt().ifPresent(doubt -> events.publish(doubt));
             return tap;
         });
     }

@@ -2,7 +2,6 @@ package com.jitrace.app.consumer.tap;
 
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.nfc.SunMessage;
-import com.jitrace.app.organisation.tenancy.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** The taps of one item, locked for the caller's transaction, so that of two equal taps only one is fresh. */
 final class TapHistory {
@@ -29,6 +27,7 @@ final class TapHistory {
     private static final Duration BETWEEN_DOUBTS = Duration.ofHours(1);
 
     private final IssuedItem item;
+    private final TagTapRepository tagTapRepository;
     private final Map<String, Integer> counters = new TreeMap<>();
     private long tappedAt;
     private int reused;
@@ -39,7 +38,8 @@ final class TapHistory {
     private int lastBrowserHash;
     private boolean newDoubt;
 
-    private TapHistory(IssuedItem item, ResultSet row) throws SQLException {
+    TapHistory(TagTapRepository tagTapRepository, IssuedItem item, ResultSet row) throws SQLException {
+        this.tagTapRepository = tagTapRepository;
         this.item = item;
         Arrays.stream(row.getString("chips").split(" "))
                 .filter(chip -> !chip.isEmpty())
@@ -52,17 +52,6 @@ final class TapHistory {
         doubtedAt = row.getLong("doubted_at");
         reuseSourceHash = row.getInt("source_hash");
         lastBrowserHash = row.getInt("browser_hash");
-    }
-
-    static TapHistory lock(Session session, IssuedItem item) {
-        Sql.of(
-                        "INSERT INTO tag_tap (ref, item_index) VALUES (?, ?) ON DUPLICATE KEY UPDATE ref = ref",
-                        item.ref(),
-                        item.index())
-                .execute(session);
-        return Sql.of("SELECT * FROM tag_tap WHERE ref = ? AND item_index = ? FOR UPDATE", item.ref(), item.index())
-                .list(session, row -> new TapHistory(item, row))
-                .getFirst();
     }
 
     Tap addInvalid(long now) {
@@ -123,22 +112,20 @@ final class TapHistory {
                 : Optional.empty();
     }
 
-    void store(Session session) {
+    void store() {
         String chips = counters.entrySet().stream()
                 .map(chip -> chip.getKey() + ":" + chip.getValue())
                 .collect(Collectors.joining(" "));
-        Sql.of(
-                        "UPDATE tag_tap SET chips = ?, tapped_at = ?, reused = ?, invalid = ?, skipped = ?, doubted_at = ?, source_hash = ?, browser_hash = ? WHERE ref = ? AND item_index = ?",
-                        chips,
-                        tappedAt,
-                        reused,
-                        invalid,
-                        skipped,
-                        doubtedAt,
-                        reuseSourceHash,
-                        lastBrowserHash,
-                        item.ref(),
-                        item.index())
-                .execute(session);
+        tagTapRepository.update(
+                chips,
+                tappedAt,
+                reused,
+                invalid,
+                skipped,
+                doubtedAt,
+                reuseSourceHash,
+                lastBrowserHash,
+                item.ref(),
+                item.index());
     }
 }

@@ -19,7 +19,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.Run;
@@ -51,6 +51,8 @@ public class AskingPacks {
     private final PackCalls calls;
     private final PackLabels labels;
     private final BrandPhraseRepository brandPhraseRepository;
+    private final PageFactQueries.Factory pageFactQueriesFactory;
+    private final OpeningRepository openingRepository;
 
     @Inject
     AskingPacks(
@@ -59,13 +61,17 @@ public class AskingPacks {
             ItemContexts contexts,
             PackCalls calls,
             PackLabels labels,
-            BrandPhraseRepository brandPhraseRepository) {
+            BrandPhraseRepository brandPhraseRepository,
+            PageFactQueries.Factory pageFactQueriesFactory,
+            OpeningRepository openingRepository) {
         this.brandPhraseRepository = brandPhraseRepository;
         this.databases = databases;
         this.organisations = organisations;
         this.contexts = contexts;
         this.calls = calls;
         this.labels = labels;
+        this.pageFactQueriesFactory = pageFactQueriesFactory;
+        this.openingRepository = openingRepository;
     }
 
     ProvableVerdict withReasons(ProvableVerdict answer) {
@@ -76,11 +82,10 @@ public class AskingPacks {
                 organisations.ownParty(item.brand()).map(Party::id).orElse(""),
                 Instant.ofEpochMilli(verdict.record().checkedAt()));
         List<PackItem> items = databases
-                .read(
+                .readOnly(
                         item.brand(),
-                        session -> contexts.of(
-                                session,
-                                query.withOwn(contexts.packs(session).own(), RuleDefinition.VERDICT),
+                        () -> contexts.of(
+                                query.withOwn(contexts.packs().own(), RuleDefinition.VERDICT),
                                 item.ref(),
                                 List.of(new Run.Span(item.index(), item.index()))))
                 .stream()
@@ -91,9 +96,9 @@ public class AskingPacks {
                 .flatMap(one -> calls.verdictReasons(one).stream())
                 .sorted(Comparator.comparing(PackFinding::severity))
                 .toList();
-        List<PageFact> facts = databases.read(
+        List<PageFact> facts = databases.readOnly(
                 item.brand(),
-                session -> new PageFactQueries(session, contexts.packs(session).own()).of(item.ref(), item.index()));
+                () -> pageFactQueriesFactory.create(contexts.packs().own()).of(item.ref(), item.index()));
         return new ProvableVerdict(
                 verdict.with(new PackReasons(items, findings, facts)), answer.ground(), answer.checked());
     }
@@ -108,10 +113,9 @@ public class AskingPacks {
     /** For a sample, which has only a product. */
     public PackContent preview(OrganisationId brand, Verdict sample, String gtin, Language language) {
         List<PackItem> items = sample.product()
-                .map(sheet -> databases.read(
+                .map(sheet -> databases.readOnly(
                         brand,
-                        session -> contexts.ofProduct(
-                                session,
+                        () -> contexts.ofProduct(
                                 sample.item().map(IssuedItem::productId).orElse(""),
                                 gtin,
                                 sheet,
@@ -122,7 +126,7 @@ public class AskingPacks {
 
     private PackContent content(
             OrganisationId brand, Verdict verdict, List<PackItem> items, Language language, List<Locale> wanted) {
-        BrandPacks packs = databases.read(brand, contexts::packs);
+        BrandPacks packs = databases.readOnly(brand, contexts::packs);
         List<ShownSection> sections = new ArrayList<>();
         items.forEach(one -> sections.addAll(calls.consumerSections(one, wanted)));
         List<LabelledValue> further = labels.of(packs, furtherValues(verdict, packs), language);
@@ -174,12 +178,10 @@ public class AskingPacks {
         if (!verdict.standing().lot().isEmpty()
                 && shown.stream().anyMatch(field -> field.target() == FieldDefinition.Target.LOT)) {
             verdict.item()
-                    .ifPresent(item -> values.putAll(databases.read(
+                    .ifPresent(item -> values.putAll(databases.readOnly(
                             item.brand(),
-                            session -> contexts.lotValues(
-                                    session,
-                                    item.productId(),
-                                    verdict.standing().lot()))));
+                            () -> contexts.lotValues(
+                                    item.productId(), verdict.standing().lot()))));
             values.keySet().removeIf(isShown.negate());
         }
         verdict.productAsReleased()
@@ -201,7 +203,7 @@ public class AskingPacks {
         Map<String, String> all = new HashMap<>();
         if (!documents.isEmpty()) {
             databases
-                    .read(brand, session -> Opening.read(session, documents))
+                    .readOnly(brand, () -> openingRepository.findAll(documents))
                     .forEach(opening -> StepDocument.of(opening)
                             .filter(document -> !packs.own().description().owns(document.step())
                                     || PageFactQueries.showsStep(packs.own(), document.step()))

@@ -6,15 +6,17 @@ import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -23,7 +25,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Reads and caches what the verdicts on many items have in common. */
 @ApplicationScoped
@@ -58,57 +59,73 @@ class BatchFactsReader {
     private final ReadModelQueries readModelQueries;
     private final Commitments commitments;
     private final QueryCache cache;
+    private final VerificationQueries verificationQueries;
+    private final ProductRepository productRepository;
+    private final LotRepository lotRepository;
+    private final BatchQueries batchQueries;
 
     @Inject
-    BatchFactsReader(Catalogue catalogue, ReadModelQueries readModelQueries, Commitments commitments, QueryCache cache) {
+    BatchFactsReader(
+            Catalogue catalogue,
+            ReadModelQueries readModelQueries,
+            Commitments commitments,
+            QueryCache cache,
+            VerificationQueries verificationQueries,
+            ProductRepository productRepository,
+            LotRepository lotRepository,
+            BatchQueries batchQueries) {
         this.catalogue = catalogue;
         this.readModelQueries = readModelQueries;
         this.commitments = commitments;
         this.cache = cache;
+        this.verificationQueries = verificationQueries;
+        this.productRepository = productRepository;
+        this.lotRepository = lotRepository;
+        this.batchQueries = batchQueries;
     }
 
-    BatchFacts of(Session session, IssuedItem item, Cursor cursor) {
-        return cache.get(session, BATCH, List.of(item.ref(), cursor.rightsHeight()), () -> {
-            Optional<Product> product = catalogue.find(session, item.productId());
+    BatchFacts of(IssuedItem item, Cursor cursor) {
+        return cache.get(BATCH, List.of(item.ref(), cursor.rightsHeight()), () -> {
+            Optional<Product> product = productRepository.find(item.productId());
             Optional<String> certified =
-                    readModelQueries.product(session, item.productId()).map(CertifiedProduct::sheetHash);
+                    readModelQueries.product(item.productId()).map(CertifiedProduct::sheetHash);
             return new BatchFacts(
                     product,
                     product.map(Product::sheet),
                     product.filter(known -> certified.equals(Optional.of(known.sheetHash())))
                             .map(Product::sheetText),
-                    readModelQueries.batch(session, item.ref()).map(CertifiedBatch::leafIndex));
+                    readModelQueries.batch(item.ref()).map(CertifiedBatch::leafIndex));
         });
     }
 
-    BatchFlags flags(Session session, IssuedItem item) {
+    BatchFlags flags(IssuedItem item) {
         return cache.get(
-                session, FLAGS, List.of(item.ref()), () -> BatchFlags.read(session, item.ref(), item.productId()));
+                FLAGS, List.of(item.ref()), () -> verificationQueries.batchFlags(item.ref(), item.productId()));
     }
 
     /** @param id "" for an item without a lot */
-    LotFacts lot(Session session, String id) {
+    LotFacts lot(String id) {
         if (id.isEmpty()) {
             return new LotFacts("", LotDays.NONE);
         }
         return cache.get(
-                session,
                 LOT,
                 List.of(id),
                 () -> new LotFacts(
-                        Optional.ofNullable(session.find(CertifiedLot.class, id))
-                                .map(lot -> commitments.openedText(session, lot.commitment(), "lot"))
+                        batchQueries
+                                .findLot(id)
+                                .map(lot -> commitments.openedText(lot.commitment(), "lot"))
                                 .orElse(""),
-                        Optional.ofNullable(session.find(ProductionLot.class, id))
+                        lotRepository
+                                .findProductionLot(id)
                                 .map(ProductionLot::days)
                                 .orElse(LotDays.NONE)));
     }
 
-    Optional<ProductData> asDescribedAt(Session session, Product product, long time) {
+    Optional<ProductData> asDescribedAt(Product product, long time) {
         return cache.get(
-                session,
                 EARLIER_SHEET,
                 List.of(product.id(), product.sheetHash(), time),
-                () -> catalogue.asDescribedAt(session, product, time));
+                () -> catalogue.asDescribedAt(product, time));
     }
 }

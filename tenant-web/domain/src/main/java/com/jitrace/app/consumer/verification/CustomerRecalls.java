@@ -14,12 +14,18 @@ class CustomerRecalls {
     private final Databases databases;
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
+    private final SupplyLinkQueries supplyLinkQueries;
 
     @Inject
-    CustomerRecalls(Databases databases, CodeLookup codeLookup, ReadModelQueries readModelQueries) {
+    CustomerRecalls(
+            Databases databases,
+            CodeLookup codeLookup,
+            ReadModelQueries readModelQueries,
+            SupplyLinkQueries supplyLinkQueries) {
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
+        this.supplyLinkQueries = supplyLinkQueries;
     }
 
     /** The state stays, because the item's proof has only its own entries. Call it outside transactions. */
@@ -38,7 +44,7 @@ class CustomerRecalls {
     /** A customer may have supplied it to the next. */
     private boolean isRecalledByCustomer(IssuedBatch batch, int index) {
         return databases
-                .read(batch.brand(), session -> new SupplyLinkQueries(session).standInOf(batch.ref(), index))
+                .readOnly(batch.brand(), () -> supplyLinkQueries.standInOf(batch.ref(), index))
                 .flatMap(standIn -> codeLookup
                         .findBatch(standIn.batch())
                         .filter(theirs ->
@@ -48,7 +54,7 @@ class CustomerRecalls {
 
     private boolean isRecalled(IssuedBatch batch, int index) {
         return !databases
-                .read(batch.brand(), session -> readModelQueries.recalls(session, batch.productId(), batch.ref(), index))
+                .readOnly(batch.brand(), () -> readModelQueries.recalls(batch.productId(), batch.ref(), index))
                 .isEmpty();
     }
 }

@@ -7,7 +7,6 @@ import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -16,7 +15,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Finds the shops that may sell an item's product: the brand's own, and those of partners whose authorisation covers their place today. */
 @ApplicationScoped
@@ -36,12 +34,21 @@ public class FindingShops {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
+    private final VerificationQueries verificationQueries;
+    private final SiteRepository siteRepository;
 
     @Inject
-    FindingShops(Databases databases, ReadModelQueries readModelQueries, QueryCache cache) {
+    FindingShops(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            QueryCache cache,
+            VerificationQueries verificationQueries,
+            SiteRepository siteRepository) {
         this.cache = cache;
         this.databases = databases;
         this.readModelQueries = readModelQueries;
+        this.verificationQueries = verificationQueries;
+        this.siteRepository = siteRepository;
     }
 
     /** Those in the consumer's region, or else in that of the item's last step, and the online shops of that country. */
@@ -54,21 +61,19 @@ public class FindingShops {
                 : verdict.comparison().consumer().region();
         return verdict.item()
                 .filter(item -> !region.isEmpty())
-                .map(item -> databases.read(item.brand(), session -> {
-                    List<String> here =
-                            sellers(session, item, region, verdict.record().checkedAt());
-                    return cache.get(session, SHOPS, List.of(region, here), () -> in(session, region, here));
+                .map(item -> databases.readOnly(item.brand(), () -> {
+                    List<String> here = sellers(item, region, verdict.record().checkedAt());
+                    return cache.get(SHOPS, List.of(region, here), () -> in(region, here));
                 }))
                 .orElse(Shops.NONE);
     }
 
-    private List<String> sellers(Session session, IssuedItem item, String region, long now) {
+    private List<String> sellers(IssuedItem item, String region, long now) {
         return cache
                 .get(
-                        session,
                         IN_REGION,
                         List.of(region),
-                        () -> ofPartnersWithSites(session).stream()
+                        () -> ofPartnersWithSites().stream()
                                 .filter(auth -> Areas.overlap(auth.regions(), region))
                                 .toList())
                 .stream()
@@ -79,25 +84,17 @@ public class FindingShops {
     }
 
     /** Most of a brand's thousands of dealers have none. */
-    private List<CertifiedAuthorisation> ofPartnersWithSites(Session session) {
-        Set<String> parties =
-                new SiteRepository(session).countsByPartner(Sql.of("TRUE")).keySet();
-        return readModelQueries.authorisationsOfAny(session, List.copyOf(parties));
+    private List<CertifiedAuthorisation> ofPartnersWithSites() {
+        Set<String> parties = verificationQueries.siteCountsByPartner().keySet();
+        return readModelQueries.authorisationsOfAny(List.copyOf(parties));
     }
 
-    private static Shops in(Session session, String region, List<String> here) {
+    private Shops in(String region, List<String> here) {
         // for a whole country, no shop is near
         List<String> places = Regions.known(region) ? Areas.overlapping(region) : List.of(Areas.country(region));
-        SiteRepository sites = new SiteRepository(session);
-        List<Site> shops = sites.where(
-                Sql.of("kind = 'SHOP' AND region IN (?) AND closed = 0 AND (party = '' OR party IN (?))", places, here),
-                SHOPS_MAX + 1);
-        List<Site> online = sites.where(
-                Sql.of(
-                        "kind = 'ONLINE_SHOP' AND region LIKE ? AND closed = 0 AND (party = '' OR party IN (?))",
-                        Areas.country(region) + "%",
-                        here),
-                ONLINE_SHOPS_MAX);
+
+        List<Site> shops = VerificationQueries.shopsIn(siteRepository, places, here, SHOPS_MAX);
+        List<Site> online = VerificationQueries.onlineShopsIn(siteRepository, region, here, ONLINE_SHOPS_MAX);
         return new Shops(
                 Stream.concat(shops.stream().limit(SHOPS_MAX), online.stream()).toList(), shops.size() > SHOPS_MAX);
     }

@@ -5,16 +5,11 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.ProjectionProgress;
-import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Reads how current an item's record is: its block, the statements that are still pending, and whether the network stands still. */
 @ApplicationScoped
@@ -42,30 +37,11 @@ class FreshnessReader {
     }
 
     /** The brand's decisions that are not final and may concern the item. */
-    List<Outbox.OnTheWay> pending(Session session, IssuedItem item) {
-        return outbox.hasOpenRows(session)
+    List<Outbox.OnTheWay> pending(IssuedItem item) {
+        return outbox.hasOpenRows()
                 ? outbox.onTheirWay(
-                        session,
-                        List.of(new BatchItems(item.ref(), Ranges.of(item.index(), item.index()))),
-                        WAITING_ROWS_MAX)
+                        List.of(new BatchItems(item.ref(), Ranges.of(item.index(), item.index()))), WAITING_ROWS_MAX)
                 : List.of();
-    }
-
-    static List<String> waiting(Session session, IssuedItem item, ItemState state, List<Outbox.OnTheWay> pending) {
-        if (pending.isEmpty()) {
-            return List.of();
-        }
-        PendingStatements waiting = new PendingStatements(
-                item.ref(),
-                item.index(),
-                item.productId(),
-                state.lot(),
-                new UnitRepository(session)
-                        .around(state.unit()).stream().map(PackedUnit::id).collect(Collectors.toSet()));
-        return pending.stream()
-                .flatMap(decision -> waiting.among(decision.statements()).stream())
-                .distinct()
-                .toList();
     }
 
     ProjectionProgress.Progress progressOf(OrganisationId brand) {

@@ -9,7 +9,6 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.KnownRights;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import org.hibernate.Session;
 
 /** Reads from caches who may hold and sell a brand's items, and where. */
 @ApplicationScoped
@@ -25,19 +24,19 @@ class HolderQueries {
         this.confirmations = confirmations;
     }
 
-    KnownRights.Rights rightsAt(Session session, OrganisationId brand, Cursor cursor) {
-        return rights.at(session, brand, cursor);
+    KnownRights.Rights rightsAt(OrganisationId brand, Cursor cursor) {
+        return rights.at(brand, cursor);
     }
 
-    Territories.Holder of(Session session, Territories all, String ref, ItemState state, BatchFlags flags) {
+    Territories.Holder of(Territories all, String ref, ItemState state, BatchFlags flags) {
         String party = Territories.holderOf(state);
         if (!all.isPartner(party)) {
             return new Territories.Holder(PartnerTerritory.NONE, 0, flags.territoryHidden());
         }
         return new Territories.Holder(
-                territories.cached(session, party, all.authorisations().of(party)),
+                territories.cached(party, all.authorisations().of(party)),
                 flags.anyConfirmed() && !state.addressee().isEmpty()
-                        ? confirmations.confirmedAt(session, ref, state.custody())
+                        ? confirmations.confirmedAt(ref, state.custody())
                         : 0,
                 flags.territoryHidden());
     }

@@ -4,8 +4,12 @@ import com.jitrace.app.consumer.unsealing.Seal;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.delivery.MissingGoodsQueries;
 import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.ShownPartQueries;
 import com.jitrace.app.sync.journey.KnownJourneys;
@@ -20,7 +24,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /**
  * Reads everything about one item from its brand's database. It needs no transaction, which would cost as much as all its queries: state and journey are
@@ -33,6 +36,12 @@ class ItemFactsReader {
     private final HolderQueries holders;
     private final ItemHistoryReader history;
     private final FreshnessReader freshness;
+    private final VerificationQueries verificationQueries;
+    private final ProductRepository productRepository;
+    private final MissingGoodsQueries missingGoodsQueries;
+    private final GoodsMarkRepository goodsMarkRepository;
+    private final SupplyLinkQueries supplyLinkQueries;
+    private final ShownPartQueries shownPartQueries;
 
     @Inject
     ItemFactsReader(
@@ -40,12 +49,24 @@ class ItemFactsReader {
             ReadModelQueries readModelQueries,
             HolderQueries holders,
             ItemHistoryReader history,
-            FreshnessReader freshness) {
+            FreshnessReader freshness,
+            VerificationQueries verificationQueries,
+            ProductRepository productRepository,
+            MissingGoodsQueries missingGoodsQueries,
+            GoodsMarkRepository goodsMarkRepository,
+            SupplyLinkQueries supplyLinkQueries,
+            ShownPartQueries shownPartQueries) {
         this.batches = batches;
         this.readModelQueries = readModelQueries;
         this.holders = holders;
         this.history = history;
         this.freshness = freshness;
+        this.verificationQueries = verificationQueries;
+        this.productRepository = productRepository;
+        this.missingGoodsQueries = missingGoodsQueries;
+        this.goodsMarkRepository = goodsMarkRepository;
+        this.supplyLinkQueries = supplyLinkQueries;
+        this.shownPartQueries = shownPartQueries;
     }
 
     /** Call it before the session that gathers is opened. */
@@ -58,27 +79,27 @@ class ItemFactsReader {
             ItemFacts facts, BatchFactsReader.BatchFacts batch, ItemHistoryReader.Journey journey, Cursor cursor) {}
 
     /** @param brandParty the brand's party on the chain */
-    Gathered gather(
-            Session session, IssuedItem item, String brandParty, ProjectionProgress.Progress progress, long now) {
-        List<Outbox.OnTheWay> pending = freshness.pending(session, item);
-        KnownJourneys.ItemAtCursor recorded = history.recorded(session, item, progress);
+    Gathered gather(IssuedItem item, String brandParty, ProjectionProgress.Progress progress, long now) {
+        List<Outbox.OnTheWay> pending = freshness.pending(item);
+        KnownJourneys.ItemAtCursor recorded = history.recorded(item, progress);
         ReadModelQueries.StateAtCursor current = recorded.current();
         ItemState state = current.state();
         Cursor cursor = current.cursor();
-        BatchFactsReader.BatchFacts batch = batches.of(session, item, cursor);
-        BatchFactsReader.LotFacts lot = batches.lot(session, state.lot());
+        BatchFactsReader.BatchFacts batch = batches.of(item, cursor);
+        BatchFactsReader.LotFacts lot = batches.lot(state.lot());
         Optional<Product> product = batch.product();
-        ItemHistoryReader.Journey opened = history.journey(session, recorded.steps(), brandParty);
+        ItemHistoryReader.Journey opened = history.journey(recorded.steps(), brandParty);
         List<Verdict.Step> journey = opened.steps();
         ProjectionProgress.Block asOf = progress.completeAt(cursor);
-        KnownRights.Rights inForce = holders.rightsAt(session, item.brand(), cursor);
+        KnownRights.Rights inForce = holders.rightsAt(item.brand(), cursor);
         Territories territories =
                 new Territories(brandParty, item.productId(), batch.sheet(), inForce.authorisations(), asOf.time());
-        BatchFlags flags = batches.flags(session, item);
+        BatchFlags flags = batches.flags(item);
         WholeProduct whole = state.status().equals(ItemState.CONSUMED)
-                ? WholeProduct.around(session, readModelQueries, item)
+                ? WholeProduct.around(
+                        verificationQueries, productRepository, goodsMarkRepository, readModelQueries, item)
                 : WholeProduct.NONE;
-        GoodsMark mark = whole.mark() == GoodsMark.NONE ? flags.mark(session, item) : whole.mark();
+        GoodsMark mark = whole.mark() == GoodsMark.NONE ? flags.mark(goodsMarkRepository, item) : whole.mark();
         ItemFacts facts = new ItemFacts(
                 state,
                 lot.label(),
@@ -86,40 +107,38 @@ class ItemFactsReader {
                 batch.sheet(),
                 journey,
                 product.filter(Product::showsParts)
-                        .map(shown ->
-                                new ShownPartQueries(session).in(item.productId(), item.ref(), item.index(), brandParty))
+                        .map(shown -> shownPartQueries.in(item.productId(), item.ref(), item.index(), brandParty))
                         .orElse(List.of()),
                 history.sale(journey, state.status()),
-                history.recall(session, item, product, lot.label(), current),
+                history.recall(item, product, lot.label(), current),
                 territories.wayOf(
                         state,
                         journey,
-                        flags.isMissing(session, item, state),
+                        flags.isMissing(missingGoodsQueries, item, state),
                         mark,
-                        holders.of(session, territories, item.ref(), state, flags)),
+                        holders.of(territories, item.ref(), state, flags)),
                 territories.markets(flags.homes()),
-                history.checks(session, item, now),
-                flags.isDoubted(session, item),
+                history.checks(item, now),
+                verificationQueries.isDoubted(flags, item),
                 whole.name(),
-                flags.isSupplied(session, item, state),
+                flags.isSupplied(supplyLinkQueries, item, state),
                 new ItemLabel(
                         lot.days(),
-                        asReleased(session, product, journey),
+                        asReleased(product, journey),
                         TimeZones.day(now, state.region().isEmpty() ? state.place() : state.region())),
-                freshness.of(FreshnessReader.waiting(session, item, state, pending), asOf, now),
+                freshness.of(verificationQueries.waiting(item, state, pending), asOf, now),
                 product.filter(Product::recordsUnsealing)
-                        .map(any -> history.seal(session, item, journey))
+                        .map(any -> history.seal(item, journey))
                         .orElse(Seal.UNWATCHED));
         return new Gathered(facts, batch, opened, cursor);
     }
 
-    private Optional<ProductData> asReleased(Session session, Optional<Product> product, List<Verdict.Step> journey) {
+    private Optional<ProductData> asReleased(Optional<Product> product, List<Verdict.Step> journey) {
         return journey.stream()
                 .map(Verdict.Step::event)
                 .filter(event -> event.act().equals("release") || event.act().equals("commission"))
                 .reduce((earlier, later) -> later)
-                .flatMap(release ->
-                        product.flatMap(known -> batches.asDescribedAt(session, known, release.blockTime())));
+                .flatMap(release -> product.flatMap(known -> batches.asDescribedAt(known, release.blockTime())));
     }
 
     /** Whether all licences of a brand have ended, which means that it no longer uses the service. */

@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.journey.KnownJourneys;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.ItemEvent;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Reads an item's journey, sale and recall, with the texts that the chain has only as hashes. */
 @ApplicationScoped
@@ -40,39 +40,49 @@ class ItemHistoryReader {
     private final KnownJourneys journeys;
     private final QueryCache cache;
     private final KnownChecks checks;
+    private final UnsealingRepository unsealingRepository;
+    private final OpeningRepository openingRepository;
 
     @Inject
     ItemHistoryReader(
-            KnownRecalls recalls, DocumentRepository documentRepository, KnownJourneys journeys, QueryCache cache, KnownChecks checks) {
+            KnownRecalls recalls,
+            DocumentRepository documentRepository,
+            KnownJourneys journeys,
+            QueryCache cache,
+            KnownChecks checks,
+            UnsealingRepository unsealingRepository,
+            OpeningRepository openingRepository) {
         this.checks = checks;
         this.cache = cache;
         this.journeys = journeys;
         this.recalls = recalls;
         this.documentRepository = documentRepository;
+        this.unsealingRepository = unsealingRepository;
+        this.openingRepository = openingRepository;
     }
 
     /** @param openings of the steps' commitments by commitment, unless they were erased */
     record Journey(List<Verdict.Step> steps, Map<String, Opening> openings) {}
 
-    KnownJourneys.ItemAtCursor recorded(Session session, IssuedItem item, ProjectionProgress.Progress progress) {
-        return journeys.of(session, item.brand(), new ItemName(item.ref(), item.index()), progress.dueHeight());
+    KnownJourneys.ItemAtCursor recorded(IssuedItem item, ProjectionProgress.Progress progress) {
+        return journeys.of(item.brand(), new ItemName(item.ref(), item.index()), progress.dueHeight());
     }
 
-    History checks(Session session, IssuedItem item, long now) {
-        return checks.of(session, item.brand(), item.ref(), item.index(), now);
+    History checks(IssuedItem item, long now) {
+        return checks.of(item.brand(), item.ref(), item.index(), now);
     }
 
-    Journey journey(Session session, List<ItemEvent> events, String brandParty) {
+    Journey journey(List<ItemEvent> events, String brandParty) {
         List<String> commitments = events.stream()
                 .map(ItemEvent::opening)
                 .filter(opening -> !opening.isEmpty())
                 .distinct()
                 .toList();
         List<Opening> known =
-                cache.get(session, Opening.OF_COMMITMENTS, commitments, () -> Opening.read(session, commitments));
+                cache.get(Opening.OF_COMMITMENTS, commitments, () -> openingRepository.findAll(commitments));
         Map<String, Opening> openings = (known.size() == commitments.size()
                         ? known
-                        : Opening.read(session, commitments))
+                        : openingRepository.findAll(commitments))
                 .stream().collect(Collectors.toMap(Opening::commitment, opening -> opening));
         List<Verdict.Step> steps = new ArrayList<>();
         String region = events.stream()
@@ -125,10 +135,10 @@ class ItemHistoryReader {
     }
 
     /** The row counts, because it is written at once. The chain stands in for one that a restore has lost. */
-    Seal seal(Session session, IssuedItem item, List<Verdict.Step> journey) {
+    Seal seal(IssuedItem item, List<Verdict.Step> journey) {
         return new Seal(
                 true,
-                new UnsealingRepository(session)
+                unsealingRepository
                         .find(item.ref(), item.index())
                         .map(UnsealingRepository.Row::inForce)
                         .orElseGet(() -> journey.reversed().stream()
@@ -140,17 +150,13 @@ class ItemHistoryReader {
     }
 
     Optional<Verdict.Recall> recall(
-            Session session,
-            IssuedItem item,
-            Optional<Product> product,
-            String lotLabel,
-            ReadModelQueries.StateAtCursor state) {
-        List<RecallFlag> flags = recalls.ofItem(session, item.productId(), item.ref(), item.index(), state);
+            IssuedItem item, Optional<Product> product, String lotLabel, ReadModelQueries.StateAtCursor state) {
+        List<RecallFlag> flags = recalls.ofItem(item.productId(), item.ref(), item.index(), state);
         if (flags.isEmpty()) {
             return Optional.empty();
         }
         RecallFlag flag = flags.get(flags.size() - 1);
-        Optional<RecallNotice> notice = documentRepository.document(session, flag.doc()).map(RecallNotice::of);
+        Optional<RecallNotice> notice = documentRepository.document(flag.doc()).map(RecallNotice::of);
         return Optional.of(new Verdict.Recall(
                 flag.target().scope(),
                 subject(flag.target(), item, product, lotLabel),

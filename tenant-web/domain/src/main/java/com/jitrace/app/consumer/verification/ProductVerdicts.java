@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -10,8 +10,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.sync.document.DocumentRepository;
-import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.UnitRepository;
@@ -22,41 +22,48 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.hibernate.Session;
 
 /** The verdict for a guessable serial. It never sees whether the serial exists, and names no batch, since the chain shows each batch's trade. */
 @ApplicationScoped
 class ProductVerdicts {
     private final Databases databases;
     private final Organisations organisations;
-    private final Catalogue catalogue;
+
     private final ReadModelQueries readModelQueries;
     private final DocumentRepository documentRepository;
     private final BatchFactsReader facts;
+    private final ProductRepository productRepository;
+    private final PartQueries partQueries;
+    private final UnitRepository unitRepository;
 
     @Inject
     ProductVerdicts(
             Databases databases,
             Organisations organisations,
-            Catalogue catalogue,
             ReadModelQueries readModelQueries,
             DocumentRepository documentRepository,
-            BatchFactsReader facts) {
+            BatchFactsReader facts,
+            ProductRepository productRepository,
+            PartQueries partQueries,
+            UnitRepository unitRepository) {
         this.databases = databases;
         this.organisations = organisations;
-        this.catalogue = catalogue;
+
         this.readModelQueries = readModelQueries;
         this.documentRepository = documentRepository;
         this.facts = facts;
+        this.productRepository = productRepository;
+        this.partQueries = partQueries;
+        this.unitRepository = unitRepository;
     }
 
     Verdict of(OrganisationId brand, String productId, Verdict unknown) {
         Organisation named = organisations.find(brand).orElseThrow();
-        return databases.read(brand, session -> {
-            Product product = catalogue.find(session, productId).orElseThrow();
-            List<Verdict.Recall> recalls = readModelQueries.recallsInForce(session).stream()
-                    .filter(flag -> concerns(session, flag.target(), productId))
-                    .map(flag -> recall(session, flag, product))
+        return databases.readOnly(brand, () -> {
+            Product product = productRepository.find(productId).orElseThrow();
+            List<Verdict.Recall> recalls = readModelQueries.recallsInForce().stream()
+                    .filter(flag -> concerns(flag.target(), productId))
+                    .map(flag -> recall(flag, product))
                     .distinct()
                     .toList();
             Optional<Verdict.Recall> whole = recalls.stream()
@@ -98,29 +105,31 @@ class ProductVerdicts {
                 sheet.translations());
     }
 
-    private boolean concerns(Session session, RecallFlag.Target recalled, String product) {
-        Predicate<String> isBatchOfProduct = ref -> readModelQueries.batch(session, ref)
+    private boolean concerns(RecallFlag.Target recalled, String product) {
+        Predicate<String> isBatchOfProduct = ref -> readModelQueries
+                .batch(ref)
                 .filter(batch -> batch.productId().equals(product))
                 .isPresent();
         return switch (recalled.scope()) {
             case "product" -> recalled.target().equals(product);
             case "lot" ->
-                new PartQueries(session)
+                partQueries
                         .lot(recalled.target())
                         .filter(lot -> lot.productId().equals(product))
                         .isPresent();
             case "unit" ->
-                new UnitRepository(session)
-                        .contents(recalled.target()).stream().map(ItemRun::ref).anyMatch(isBatchOfProduct);
+                unitRepository.contents(recalled.target()).stream()
+                        .map(ItemRun::ref)
+                        .anyMatch(isBatchOfProduct);
             default -> isBatchOfProduct.test(recalled.target());
         };
     }
 
-    private Verdict.Recall recall(Session session, RecallFlag flag, Product product) {
-        Optional<RecallNotice> notice = documentRepository.document(session, flag.doc()).map(RecallNotice::of);
+    private Verdict.Recall recall(RecallFlag flag, Product product) {
+        Optional<RecallNotice> notice = documentRepository.document(flag.doc()).map(RecallNotice::of);
         String subject = switch (flag.target().scope()) {
             case "product" -> product.name();
-            case "lot" -> facts.lot(session, flag.target().target()).label();
+            case "lot" -> facts.lot(flag.target().target()).label();
             default -> "";
         };
         return new Verdict.Recall(

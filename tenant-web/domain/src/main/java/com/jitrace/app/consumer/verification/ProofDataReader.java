@@ -15,7 +15,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Reads the input for a proof from the brand's database: the opening of the code's commitment, and the log indices of the entries about the item. */
 @ApplicationScoped
@@ -23,15 +22,18 @@ class ProofDataReader {
     private final CodeLookup codeLookup;
     private final KnownRecalls recalls;
     private final AdoptedSerials serials;
+    private final UnitRepository unitRepository;
 
     @Inject
-    ProofDataReader(CodeLookup codeLookup, KnownRecalls recalls, AdoptedSerials serials) {
+    ProofDataReader(
+            CodeLookup codeLookup, KnownRecalls recalls, AdoptedSerials serials, UnitRepository unitRepository) {
         this.serials = serials;
         this.codeLookup = codeLookup;
         this.recalls = recalls;
+        this.unitRepository = unitRepository;
     }
 
-    ProofData of(Session session, IssuedItem item, ItemFactsReader.Gathered gathered) {
+    ProofData of(IssuedItem item, ItemFactsReader.Gathered gathered) {
         List<Verdict.Step> journey = gathered.journey().steps();
         SortedSet<String> units = journey.stream()
                 .map(Verdict.Step::event)
@@ -41,17 +43,16 @@ class ProofDataReader {
         SortedSet<Long> leaves = new TreeSet<>();
         gathered.batch().issueLeaf().ifPresent(leaves::add);
         journey.forEach(step -> leaves.add(step.event().leafIndex()));
-        leaves.addAll(new UnitRepository(session).leaves(units));
-        addRecalls(session, item, gathered.cursor(), leaves);
-        Optional<AdoptedSerials.SerialOpening> serial =
-                codeLookup.serial(session, item).flatMap(printed -> serials.open(session, item));
+        leaves.addAll(unitRepository.leaves(units));
+        addRecalls(item, gathered.cursor(), leaves);
+        Optional<AdoptedSerials.SerialOpening> serial = codeLookup.serial(item).flatMap(printed -> serials.open(item));
         serial.ifPresent(opening -> leaves.add(opening.leaf()));
-        return new ProofData(codeLookup.open(session, item), leaves, units, said(gathered), serial);
+        return new ProofData(codeLookup.open(item), leaves, units, said(gathered), serial);
     }
 
     /** Adds recalls of this item and their lifting. */
-    private void addRecalls(Session session, IssuedItem item, Cursor cursor, Collection<Long> leaves) {
-        recalls.ofSingleItems(session, item.ref(), cursor).stream()
+    private void addRecalls(IssuedItem item, Cursor cursor, Collection<Long> leaves) {
+        recalls.ofSingleItems(item.ref(), cursor).stream()
                 .filter(flag ->
                         flag.target().first() <= item.index() && flag.target().last() >= item.index())
                 .forEach(flag -> {

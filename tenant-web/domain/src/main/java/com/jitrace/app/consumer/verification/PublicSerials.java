@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.consumer.resolver.Linking;
 import com.jitrace.app.goods.adoption.AdoptedSerials;
+import com.jitrace.app.goods.adoption.AdoptionQueries;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.serial.Adoption;
@@ -35,15 +36,22 @@ public class PublicSerials {
     private final CodeLookup codeLookup;
     private final ProductVerdicts products;
     private final QueryCache cache;
+    private final AdoptionQueries adoptionQueries;
 
     @Inject
     PublicSerials(
-            Databases databases, Linking linking, CodeLookup codeLookup, ProductVerdicts products, QueryCache cache) {
+            Databases databases,
+            Linking linking,
+            CodeLookup codeLookup,
+            ProductVerdicts products,
+            QueryCache cache,
+            AdoptionQueries adoptionQueries) {
         this.databases = databases;
         this.linking = linking;
         this.codeLookup = codeLookup;
         this.products = products;
         this.cache = cache;
+        this.adoptionQueries = adoptionQueries;
     }
 
     private Optional<OrganisationId> brandOf(String gtin) {
@@ -62,10 +70,10 @@ public class PublicSerials {
 
     /** See {@link AdoptedSerials#weakestOf}. */
     public Optional<Adoption> weakestOf(OrganisationId brand, String gtin) {
-        return databases.read(
+        return databases.readOnly(
                 brand,
-                session -> cache.get(
-                        session, SerialAdoptionRepository.WEAKEST, List.of(gtin), () -> AdoptedSerials.weakestOf(session, gtin)));
+                () -> cache.get(
+                        SerialAdoptionRepository.WEAKEST, List.of(gtin), () -> adoptionQueries.weakestOf(gtin)));
     }
 
     /**

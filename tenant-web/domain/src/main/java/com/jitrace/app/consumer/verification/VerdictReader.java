@@ -14,7 +14,6 @@ import com.jitrace.app.sync.projection.ProjectionProgress;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Finds a code's item in its brand's database and judges it. */
 @ApplicationScoped
@@ -53,27 +52,26 @@ class VerdictReader {
         Optional<Organisation> brand = organisations.find(issuer);
         String brandParty = organisations.ownParty(issuer).map(Party::id).orElse("");
         ProjectionProgress.Progress progress = factsReader.progressOf(issuer);
-        Optional<Known> known = databases.read(
+        Optional<Known> known = databases.readOnly(
                 issuer,
-                session -> codeLookup
-                        .locate(session, issuer, code)
+                () -> codeLookup
+                        .locate(issuer, code)
                         .filter(item -> asked.gtin().isEmpty()
                                 || asked.gtin().get().equals(item.gtin().value()))
-                        .map(item -> known(session, item, brandParty, progress, asked)));
+                        .map(item -> known(item, brandParty, progress, asked)));
         return known.map(found -> new ProvableVerdict(
                 customerRecalls.addTo(verdict(found, brand, asked.location())),
                 found.ground(),
                 Optional.of(found.facts().checked(found.item()))));
     }
 
-    private Known known(
-            Session session, IssuedItem item, String brandParty, ProjectionProgress.Progress progress, Asked asked) {
-        ItemFactsReader.Gathered gathered = factsReader.gather(session, item, brandParty, progress, asked.now());
+    private Known known(IssuedItem item, String brandParty, ProjectionProgress.Progress progress, Asked asked) {
+        ItemFactsReader.Gathered gathered = factsReader.gather(item, brandParty, progress, asked.now());
         return new Known(
                 item,
-                codeLookup.serial(session, item),
+                codeLookup.serial(item),
                 gathered.facts(),
-                asked.toProve() ? Optional.of(proofReader.of(session, item, gathered)) : Optional.empty());
+                asked.toProve() ? Optional.of(proofReader.of(item, gathered)) : Optional.empty());
     }
 
     private record Known(

@@ -3,12 +3,10 @@ package com.jitrace.app.exchange.route;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import org.hibernate.Session;
 
 /** The organisations with a route to run: by its schedule, or because something has woken it. */
 @ApplicationScoped
@@ -16,23 +14,26 @@ public class DueRoutes implements Chore {
 
     private final WorkRunner runner;
     private final Clock clock;
+    private final RouteQueries routeQueries;
+    private final RouteRepository routeRepository;
 
     @Inject
-    DueRoutes(WorkRunner runner, Clock clock) {
+    DueRoutes(WorkRunner runner, Clock clock, RouteQueries routeQueries, RouteRepository routeRepository) {
         this.runner = runner;
         this.clock = clock;
+        this.routeQueries = routeQueries;
+        this.routeRepository = routeRepository;
     }
 
     /** Lets the route run after the commit. */
-    public void wake(Session session, String routeId) {
-        Sql.of("UPDATE route SET due_at = ? WHERE id = ?", clock.millis(), routeId)
-                .execute(session);
+    public void wake(String routeId) {
+        routeQueries.setDue(clock.millis(), routeId);
         runner.wakeAfterCommit(WorkKind.ROUTES);
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> new RouteRepository(session).firstDueAt();
+        return look -> routeRepository.firstDueAt();
     }
 
     @Override

@@ -8,8 +8,6 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -17,9 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
-import org.hibernate.Session;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Lets an organisation's administrators watch and steer its routes. A change returns false for a route that the organisation does not have. */
 @ApplicationScoped
@@ -34,14 +31,25 @@ public class ManagingRoutes {
     private final RouteKinds kinds;
     private final DueRoutes due;
     private final SecurityLog log;
+    private final RouteReceiptRepository routeReceiptRepository;
+    private final RouteRepository routeRepository;
 
     @Inject
-    ManagingRoutes(UnitOfWork unitOfWork, Team team, RouteKinds kinds, DueRoutes due, SecurityLog log) {
+    ManagingRoutes(
+            UnitOfWork unitOfWork,
+            Team team,
+            RouteKinds kinds,
+            DueRoutes due,
+            SecurityLog log,
+            RouteReceiptRepository routeReceiptRepository,
+            RouteRepository routeRepository) {
         this.unitOfWork = unitOfWork;
         this.team = team;
         this.kinds = kinds;
         this.due = due;
         this.log = log;
+        this.routeReceiptRepository = routeReceiptRepository;
+        this.routeRepository = routeRepository;
     }
 
     public boolean isOffered() {
@@ -55,17 +63,16 @@ public class ManagingRoutes {
 
     /** By name, without their secrets. */
     public List<Route> all() {
-        return asAdministrator(session -> new RouteRepository(session).all());
+        return asAdministrator(() -> routeRepository.all());
     }
 
     public Optional<Route> find(String id) {
-        return asAdministrator(session -> new RouteRepository(session).find(id));
+        return asAdministrator(() -> routeRepository.find(id));
     }
 
     /** The newest first. */
     public List<RouteReceipt> receipts(String routeId, boolean failedOnly, int offset) {
-        return asAdministrator(session -> new RouteReceiptRepository(session)
-                .list(Sql.of("route_id = ?", Sql.ascii(routeId)).andIf(failedOnly, "state = 'FAILED'"), offset));
+        return asAdministrator(() -> routeReceiptRepository.ofRoute(routeId, failedOnly, offset));
     }
 
     /** Where the other system finds the route: a folder below the data folder, a path of this site, or its own address. */
@@ -82,33 +89,33 @@ public class ManagingRoutes {
     /** The failed documents that nobody has dealt with, by route. */
     public Map<String, Long> countFailed() {
         return asAdministrator(
-                session -> new RouteReceiptRepository(session).countFailed(unitOfWork.now() - FAILURE_IS_TASK_FOR.toMillis()));
+                () -> routeReceiptRepository.countFailed(unitOfWork.now() - FAILURE_IS_TASK_FOR.toMillis()));
     }
 
     public boolean dismissFailed(String id) {
-        return change(id, (session, route) -> new RouteReceiptRepository(session).dismissFailed(id));
+        return change(id, route -> routeReceiptRepository.dismissFailed(id));
     }
 
     /** Also ends a pause. */
     public boolean runNow(String id) {
-        return change(id, (session, route) -> {
-            new RouteRepository(session).pause(id, false);
-            due.wake(session, id);
+        return change(id, route -> {
+            routeRepository.pause(id, false);
+            due.wake(id);
         });
     }
 
     public boolean pause(String id) {
-        return change(id, (session, route) -> new RouteRepository(session).pause(id, true));
+        return change(id, route -> routeRepository.pause(id, true));
     }
 
     /** Lets the next run try a document again; false unless the receipt {@linkplain RouteReceipt#canBeRetried can be retried}. */
     public boolean retry(String receiptId) {
-        return asAdministrator(session -> {
+        return asAdministrator(() -> {
             Optional<RouteReceipt> receipt =
-                    new RouteReceiptRepository(session).find(receiptId).filter(RouteReceipt::canBeRetried);
+                    routeReceiptRepository.find(receiptId).filter(RouteReceipt::canBeRetried);
             receipt.ifPresent(one -> {
-                due.wake(session, one.routeId());
-                new RouteReceiptRepository(session).queue(receiptId);
+                due.wake(one.routeId());
+                routeReceiptRepository.queue(receiptId);
             });
             return receipt.isPresent();
         });
@@ -116,44 +123,32 @@ public class ManagingRoutes {
 
     /** With its receipts and orders; what it has recorded stays. */
     public boolean delete(String id) {
-        return change(id, (session, route) -> {
-            new RouteRepository(session).delete(id);
-            log.record(session, unitOfWork.user(), SecurityEvent.Kind.ROUTE_DELETED, route.name());
+        return change(id, route -> {
+            routeRepository.delete(id);
+            log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.ROUTE_DELETED, route.name());
         });
     }
 
-    void noteSaved(Session session, String id, String name) {
-        log.record(session, unitOfWork.user(), SecurityEvent.Kind.ROUTE_SAVED, name);
-        due.wake(session, id);
+    void noteSaved(String id, String name) {
+        log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.ROUTE_SAVED, name);
+        due.wake(id);
     }
 
-    private boolean change(String id, BiConsumer<Session, Route> change) {
-        return asAdministrator(session -> {
-            Optional<Route> route = new RouteRepository(session).find(id);
-            route.ifPresent(one -> change.accept(session, one));
+    private boolean change(String id, Consumer<Route> change) {
+        return asAdministrator(() -> {
+            Optional<Route> route = routeRepository.find(id);
+            route.ifPresent(one -> change.accept(one));
             return route.isPresent();
         });
     }
 
-    private <T> T asAdministrator(Function<Session, T> work) {
+    private <T> T asAdministrator(Supplier<T> work) {
         return unitOfWork.inDatabaseOf(team.leader().organisation(), work);
     }
 
     public ListRows<RouteReceipt> receipts(String routeId, boolean failedOnly, ListQuery query) {
-        SqlList list = new SqlList(
-                        "id",
-                        Sql.of(
-                                "route_receipt WHERE ?",
-                                Sql.of(
-                                                "route_id = ? AND ?",
-                                                Sql.ascii(routeId),
-                                                SqlList.containing(query.text(), "name"))
-                                        .andIf(failedOnly, "state = 'FAILED'")),
-                        "changed_at DESC, id DESC")
-                .sortable("document", "name")
-                .sortable("state", "state")
-                .sortable("when", "changed_at");
-        return asAdministrator(session -> list.keys(session, query))
-                .load(ids -> asAdministrator(session -> new RouteReceiptRepository(session).where(SqlList.inOrder("id", ids))));
+
+        return asAdministrator(() -> routeReceiptRepository.pageIds(routeId, query, failedOnly))
+                .load(ids -> asAdministrator(() -> routeReceiptRepository.findInOrder(ids)));
     }
 }

@@ -11,7 +11,6 @@ import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -26,14 +25,22 @@ public class RouteKeys {
     private final GrantorQueries grantorQueries;
     private final CurrentUser user;
     private final Databases databases;
+    private final RouteQueries routeQueries;
 
     @Inject
-    RouteKeys(ManagingKeys keys, KeyHolders holders, GrantorQueries grantorQueries, CurrentUser user, Databases databases) {
+    RouteKeys(
+            ManagingKeys keys,
+            KeyHolders holders,
+            GrantorQueries grantorQueries,
+            CurrentUser user,
+            Databases databases,
+            RouteQueries routeQueries) {
         this.keys = keys;
         this.holders = holders;
         this.grantorQueries = grantorQueries;
         this.user = user;
         this.databases = databases;
+        this.routeQueries = routeQueries;
     }
 
     /** Makes the key's holder the user of this request context. */
@@ -47,9 +54,8 @@ public class RouteKeys {
             throw new RouteFailure("routes.access-ended");
         }
         if (!key.equals(route.key())) {
-            databases.of(organisation, session -> {
-                Sql.of("UPDATE route SET key_id = ? WHERE id = ? AND key_id = ?", key, route.id(), route.key())
-                        .execute(session);
+            databases.inTransaction(organisation, () -> {
+                routeQueries.replaceKey(key, route.id(), route.key());
                 return true;
             });
         }

@@ -1,6 +1,11 @@
 package com.jitrace.app.exchange.route;
 
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -9,7 +14,16 @@ import java.util.Optional;
 import org.hibernate.Session;
 
 /** The table of receipts, in one session. */
-record RouteReceiptRepository(Session session) {
+@Dependent
+class RouteReceiptRepository {
+
+    private final Session session;
+
+    @Inject
+    RouteReceiptRepository(Session session) {
+        this.session = session;
+    }
+
     Optional<RouteReceipt> find(String id) {
         return list(Sql.of("id = ?", Sql.ascii(id)), 0).stream().findFirst();
     }
@@ -23,7 +37,8 @@ record RouteReceiptRepository(Session session) {
     }
 
     List<RouteReceipt> where(Sql conditionAndOrder) {
-        return Sql.of("SELECT * FROM route_receipt WHERE ?", conditionAndOrder).list(session, RouteReceiptRepository::read);
+        return Sql.of("SELECT * FROM route_receipt WHERE ?", conditionAndOrder)
+                .list(session, RouteReceiptRepository::read);
     }
 
     void queue(String id) {
@@ -76,5 +91,43 @@ record RouteReceiptRepository(Session session) {
     void dismissFailed(String route) {
         Sql.of("UPDATE route_receipt SET dismissed = TRUE WHERE route_id = ? AND state = 'FAILED'", route)
                 .execute(session);
+    }
+
+    List<RouteReceipt> ofRoute(String routeId, boolean failedOnly, int offset) {
+        return this.list(Sql.of("route_id = ?", Sql.ascii(routeId)).andIf(failedOnly, "state = 'FAILED'"), offset);
+    }
+
+    ListRows<String> pageIds(String routeId, ListQuery query, boolean failedOnly) {
+        SqlList list = new SqlList(
+                        "id",
+                        Sql.of(
+                                "route_receipt WHERE ?",
+                                Sql.of(
+                                                "route_id = ? AND ?",
+                                                Sql.ascii(routeId),
+                                                SqlList.containing(query.text(), "name"))
+                                        .andIf(failedOnly, "state = 'FAILED'")),
+                        "changed_at DESC, id DESC")
+                .sortable("document", "name")
+                .sortable("state", "state")
+                .sortable("when", "changed_at");
+        return list.keys(session, query);
+    }
+
+    List<RouteReceipt> findInOrder(List<String> ids) {
+        return this.where(SqlList.inOrder("id", ids));
+    }
+
+    long countQueued(String routeId) {
+        return Sql.of("SELECT COUNT(*) FROM route_receipt WHERE route_id = ? AND state = 'QUEUED'", routeId)
+                .number(session);
+    }
+
+    List<RouteReceipt> inState(String routeId, DocumentOutcome.State state) {
+        return this.list(Sql.of("route_id = ? AND state = ?", routeId, state.name()), 0);
+    }
+
+    List<RouteReceipt> unsettled(String condition, String routeId) {
+        return this.list(Sql.of("route_id = ? AND " + condition, routeId), 0);
     }
 }

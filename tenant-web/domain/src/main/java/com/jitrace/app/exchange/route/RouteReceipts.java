@@ -1,7 +1,6 @@
 package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Gives each document of the current user's organisation one receipt, and publishes those that need a person. */
 @ApplicationScoped
@@ -20,81 +18,83 @@ public class RouteReceipts {
 
     private final UnitOfWork unitOfWork;
     private final Events events;
+    private final RouteReceiptRepository routeReceiptRepository;
+    private final RouteRepository routeRepository;
 
     @Inject
-    RouteReceipts(UnitOfWork unitOfWork, Events events) {
+    RouteReceipts(
+            UnitOfWork unitOfWork,
+            Events events,
+            RouteReceiptRepository routeReceiptRepository,
+            RouteRepository routeRepository) {
         this.unitOfWork = unitOfWork;
         this.events = events;
+        this.routeReceiptRepository = routeReceiptRepository;
+        this.routeRepository = routeRepository;
     }
 
     public Optional<RouteReceipt> find(String id) {
-        return unitOfWork.inOwnDatabase(session -> find(session, id));
+        return unitOfWork.inTransaction(() -> findInTransaction(id));
     }
 
-    public Optional<RouteReceipt> find(Session session, String id) {
-        return new RouteReceiptRepository(session).find(id);
+    public Optional<RouteReceipt> findInTransaction(String id) {
+        return routeReceiptRepository.find(id);
     }
 
     /** Leaves the document to the next run; the caller has locked the route. */
-    public RouteReceipt queue(Session session, Route route, RouteDocument document) {
-        if (Sql.of("SELECT COUNT(*) FROM route_receipt WHERE route_id = ? AND state = 'QUEUED'", route.id())
-                        .number(session)
-                >= QUEUED_MAX) {
+    public RouteReceipt queue(Route route, RouteDocument document) {
+        if (routeReceiptRepository.countQueued(route.id()) >= QUEUED_MAX) {
             throw new RouteFailure("routes.queue-full", QUEUED_MAX);
         }
-        return replace(session, route, document, DocumentOutcome.of(DocumentOutcome.State.QUEUED, 0, List.of()));
+        return replace(route, document, DocumentOutcome.of(DocumentOutcome.State.QUEUED, 0, List.of()));
     }
 
     /** Some of the route's receipts in this state. */
     public List<RouteReceipt> inState(Route route, DocumentOutcome.State state) {
-        return unitOfWork.inOwnDatabase(session ->
-                new RouteReceiptRepository(session).list(Sql.of("route_id = ? AND state = ?", route.id(), state.name()), 0));
+        return unitOfWork.inTransaction(() -> routeReceiptRepository.inState(route.id(), state));
     }
 
     /** Some that are open, and some of EPCIS documents that may have gone on since. */
     public List<RouteReceipt> unsettled(Route route) {
-        return unitOfWork.inOwnDatabase(session -> Stream.of(
+        return unitOfWork.inTransaction(() -> Stream.of(
                         "state IN ('QUEUED', 'PENDING')", "state = 'WAITING'", "state = 'FAILED' AND capture <> ''")
-                .flatMap(condition ->
-                        new RouteReceiptRepository(session).list(Sql.of("route_id = ? AND " + condition, route.id()), 0).stream())
+                .flatMap(condition -> routeReceiptRepository.unsettled(condition, route.id()).stream())
                 .toList());
     }
 
     public RouteReceipt issue(Route route, RouteDocument document, DocumentOutcome outcome) {
-        return unitOfWork.inOwnDatabase(session -> issue(session, route, document, () -> outcome));
+        return unitOfWork.inTransaction(() -> issue(route, document, () -> outcome));
     }
 
     /** Does the work unless the document has its answer; work and receipt are one transaction, which must begin with this call. */
-    public RouteReceipt issue(Session session, Route route, RouteDocument document, Supplier<DocumentOutcome> work) {
-        new RouteRepository(session).lock(route.id());
-        return new RouteReceiptRepository(session)
+    public RouteReceipt issue(Route route, RouteDocument document, Supplier<DocumentOutcome> work) {
+        routeRepository.lock(route.id());
+        return routeReceiptRepository
                 .find(document.id())
                 .filter(earlier -> earlier.answers(document))
-                .orElseGet(() -> replace(session, route, document, work.get()));
+                .orElseGet(() -> replace(route, document, work.get()));
     }
 
     /** Writes the receipt whether or not there is one; the caller has {@linkplain RouteRepository#lock locked} the route. */
-    public RouteReceipt replace(Session session, Route route, RouteDocument document, DocumentOutcome outcome) {
+    public RouteReceipt replace(Route route, RouteDocument document, DocumentOutcome outcome) {
         RouteReceipt receipt = new RouteReceipt(route.id(), document, outcome, unitOfWork.now());
-        new RouteReceiptRepository(session).write(receipt);
+        routeReceiptRepository.write(receipt);
         boolean rowsLeftOut = outcome.state() == DocumentOutcome.State.RECORDED
                 && outcome.faults().stream().anyMatch(fault -> fault.line() > 0);
         if (outcome.state() == DocumentOutcome.State.FAILED || rowsLeftOut) {
-            report(session, route, document.name(), outcome.faults());
+            report(route, document.name(), outcome.faults());
         }
         return receipt;
     }
 
     /** @param document its name, or "" when the route itself fails */
-    public void report(Session session, Route route, String document, List<RouteFault> faults) {
-        events.publish(
-                session,
-                new ExchangeFailed(
-                        unitOfWork.newId(),
-                        route.id(),
-                        route.name(),
-                        document,
-                        faults.stream().map(RouteFault::code).distinct().toList()));
+    public void report(Route route, String document, List<RouteFault> faults) {
+        events.publish(new ExchangeFailed(
+                unitOfWork.newId(),
+                route.id(),
+                route.name(),
+                document,
+                faults.stream().map(RouteFault::code).distinct().toList()));
     }
 
     @Produces

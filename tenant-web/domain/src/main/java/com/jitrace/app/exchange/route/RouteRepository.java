@@ -2,16 +2,28 @@ package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.GrantorFactQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
 /** The table of routes, in one session. */
-public record RouteRepository(Session session) {
+@Dependent
+public class RouteRepository {
+
+    private final Session session;
+
+    @Inject
+    RouteRepository(Session session) {
+        this.session = session;
+    }
 
     List<Route> all() {
         return Sql.of("SELECT * FROM route ORDER BY name, id").list(session, RouteRepository::read);
@@ -50,7 +62,8 @@ public record RouteRepository(Session session) {
     }
 
     void setGrantor(String id, Grantor grantor) {
-        Sql.of("UPDATE route SET ? WHERE id = ?", grantor.assignments(), id).execute(session);
+        Sql.of("UPDATE route SET ? WHERE id = ?", GrantorFactQueries.assignments(grantor), id)
+                .execute(session);
     }
 
     void pause(String id, boolean paused) {
@@ -144,5 +157,12 @@ public record RouteRepository(Session session) {
                         row.getLong("lease_until"),
                         row.getInt("failures"),
                         RouteJson.list(row.getString("faults"), RouteFault[].class)));
+    }
+
+    Optional<Map.Entry<String, byte[]>> settingsAndKey(String routeId) {
+        return Sql.of("SELECT settings, wrapped_key FROM route WHERE id = ?", routeId)
+                .list(session, row -> Map.entry(row.getString(1), row.getBytes(2)))
+                .stream()
+                .findFirst();
     }
 }

@@ -3,7 +3,6 @@ package com.jitrace.app.exchange.route;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +10,6 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import org.hibernate.Session;
 
 /** Stores a route with its secret settings wrapped by the organisation's key, and opens them. */
 @ApplicationScoped
@@ -21,53 +19,46 @@ public class RouteSecrets {
     private final Databases databases;
     private final Keyring keyring;
     private final Clock clock;
+    private final RouteRepository routeRepository;
 
     @Inject
-    RouteSecrets(Databases databases, Keyring keyring, Clock clock) {
+    RouteSecrets(Databases databases, Keyring keyring, Clock clock, RouteRepository routeRepository) {
         this.databases = databases;
         this.keyring = keyring;
         this.clock = clock;
+        this.routeRepository = routeRepository;
     }
 
     public Route open(OrganisationId organisation, Route route) {
         // read together, so that a new secret is never sent to the address that it replaces
         return databases
-                .of(
+                .inTransaction(
                         organisation,
-                        session -> Sql.of("SELECT settings, wrapped_key FROM route WHERE id = ?", route.id())
-                                .list(session, row -> Map.entry(row.getString(1), row.getBytes(2)))
-                                .stream()
-                                .findFirst()
-                                .map(stored -> {
-                                    Map<String, String> all = new HashMap<>(RouteJson.texts(stored.getKey()));
-                                    all.putAll(RouteJson.texts(new String(
-                                            keyring.unwrapSecret(
-                                                    session, organisation, KIND, route.id(), stored.getValue()),
-                                            StandardCharsets.UTF_8)));
-                                    return new Route(
-                                            route.id(),
-                                            route.name(),
-                                            route.connector(),
-                                            route.place(),
-                                            Map.copyOf(all),
-                                            route.key(),
-                                            route.grantor(),
-                                            route.everyMinutes(),
-                                            route.state());
-                                }))
+                        () -> routeRepository.settingsAndKey(route.id()).map(stored -> {
+                            Map<String, String> all = new HashMap<>(RouteJson.texts(stored.getKey()));
+                            all.putAll(RouteJson.texts(new String(
+                                    keyring.unwrapSecret(organisation, KIND, route.id(), stored.getValue()),
+                                    StandardCharsets.UTF_8)));
+                            return new Route(
+                                    route.id(),
+                                    route.name(),
+                                    route.connector(),
+                                    route.place(),
+                                    Map.copyOf(all),
+                                    route.key(),
+                                    route.grantor(),
+                                    route.everyMinutes(),
+                                    route.state());
+                        }))
                 .orElseThrow(() -> new RouteFailure("routes.gone"));
     }
 
-    void save(Session session, String id, RouteKind kind, RouteForm form) {
+    void save(String id, RouteKind kind, RouteForm form) {
         Map<String, String> plain = new TreeMap<>();
         Map<String, String> secret = new TreeMap<>();
         kind.fields().forEach(field -> (field.isSecret() ? secret : plain).put(field.id(), form.setting(field.id())));
         byte[] wrapped = keyring.wrapSecret(
-                session,
-                databases.workingFor(),
-                KIND,
-                id,
-                RouteJson.write(secret).getBytes(StandardCharsets.UTF_8));
-        new RouteRepository(session).save(id, form.with(form.key(), plain), wrapped, clock.millis());
+                databases.workingFor(), KIND, id, RouteJson.write(secret).getBytes(StandardCharsets.UTF_8));
+        routeRepository.save(id, form.with(form.key(), plain), wrapped, clock.millis());
     }
 }

@@ -36,6 +36,7 @@ public class SavingRoutes {
     private final RouteFormCheck check;
     private final RouteKeys keys;
     private final RouteSecrets secrets;
+    private final RouteRepository routeRepository;
 
     @Inject
     SavingRoutes(
@@ -43,12 +44,14 @@ public class SavingRoutes {
             ManagingRoutes managing,
             RouteFormCheck check,
             RouteKeys keys,
-            RouteSecrets secrets) {
+            RouteSecrets secrets,
+            RouteRepository routeRepository) {
         this.unitOfWork = unitOfWork;
         this.managing = managing;
         this.check = check;
         this.keys = keys;
         this.secrets = secrets;
+        this.routeRepository = routeRepository;
     }
 
     /** @param id "" for a new route. Connector, place and table of a route stay, because its progress is theirs */
@@ -95,10 +98,10 @@ public class SavingRoutes {
                     "key", form.key().isEmpty() ? "routes.form.no-new-key" : "routes.form.key", kind.scope());
         }
         String id = stored.map(Route::id).orElseGet(unitOfWork::newId);
-        return unitOfWork.inOwnDatabase(session -> {
-            secrets.save(session, id, kind, form.with(key.get(), form.settings()));
-            new RouteRepository(session).setGrantor(id, grantor);
-            managing.noteSaved(session, id, form.name());
+        return unitOfWork.inTransaction(() -> {
+            secrets.save(id, kind, form.with(key.get(), form.settings()));
+            routeRepository.setGrantor(id, grantor);
+            managing.noteSaved(id, form.name());
             return new Saved(id);
         });
     }

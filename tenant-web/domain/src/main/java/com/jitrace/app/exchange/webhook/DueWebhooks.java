@@ -10,7 +10,6 @@ import jakarta.inject.Inject;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.hibernate.Session;
 
 /** Knows which organisations have something to send. New events wake only those that have a webhook, so they cost all others nothing. */
 @ApplicationScoped
@@ -20,10 +19,12 @@ class DueWebhooks implements Chore, EventWatcher {
     private final Set<OrganisationId> connected = ConcurrentHashMap.newKeySet();
 
     private final WorkRunner runner;
+    private final WebhookRepository webhookRepository;
 
     @Inject
-    DueWebhooks(WorkRunner runner) {
+    DueWebhooks(WorkRunner runner, WebhookRepository webhookRepository) {
         this.runner = runner;
+        this.webhookRepository = webhookRepository;
     }
 
     @Override
@@ -35,7 +36,7 @@ class DueWebhooks implements Chore, EventWatcher {
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> times(session, organisation).values().stream().reduce(NEVER, Math::min);
+        return look -> times(organisation).values().stream().reduce(NEVER, Math::min);
     }
 
     @Override
@@ -43,8 +44,8 @@ class DueWebhooks implements Chore, EventWatcher {
         runner.wake(WorkKind.WEBHOOKS, organisation);
     }
 
-    Map<String, Long> times(Session session, OrganisationId organisation) {
-        Map<String, Long> times = new WebhookRepository(session).dueTimes();
+    Map<String, Long> times(OrganisationId organisation) {
+        Map<String, Long> times = webhookRepository.dueTimes();
         if (times.isEmpty()) {
             connected.remove(organisation);
         } else {

@@ -5,15 +5,13 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Shows administrators their organisation's webhooks and the log of each. */
 @ApplicationScoped
@@ -26,11 +24,19 @@ public class ListingWebhooks {
 
     private final Databases databases;
     private final Team team;
+    private final WebhookMessageRepository.Factory webhookMessageRepositoryFactory;
+    private final WebhookRepository webhookRepository;
 
     @Inject
-    ListingWebhooks(Databases databases, Team team) {
+    ListingWebhooks(
+            Databases databases,
+            Team team,
+            WebhookMessageRepository.Factory webhookMessageRepositoryFactory,
+            WebhookRepository webhookRepository) {
         this.databases = databases;
         this.team = team;
+        this.webhookMessageRepositoryFactory = webhookMessageRepositoryFactory;
+        this.webhookRepository = webhookRepository;
     }
 
     public boolean isOffered() {
@@ -38,20 +44,20 @@ public class ListingWebhooks {
     }
 
     public List<Listed> all() {
-        return databases.of(
+        return databases.inTransaction(
                 team.leader().organisation(),
-                session -> new WebhookRepository(session)
-                        .all().stream().map(webhook -> listed(session, webhook)).toList());
+                () -> webhookRepository.all().stream()
+                        .map(webhook -> listed(webhook))
+                        .toList());
     }
 
     public Optional<Listed> find(String id) {
-        return databases.of(
-                team.leader().organisation(),
-                session -> new WebhookRepository(session).find(id).map(webhook -> listed(session, webhook)));
+        return databases.inTransaction(
+                team.leader().organisation(), () -> webhookRepository.find(id).map(webhook -> listed(webhook)));
     }
 
-    private static Listed listed(Session session, Webhook webhook) {
-        WebhookMessageRepository messages = new WebhookMessageRepository(session, webhook.id());
+    private Listed listed(Webhook webhook) {
+        WebhookMessageRepository messages = webhookMessageRepositoryFactory.create(webhook.id());
         return new Listed(
                 webhook, messages.count(LoggedMessage.State.PENDING), messages.count(LoggedMessage.State.FAILED));
     }
@@ -59,18 +65,22 @@ public class ListingWebhooks {
     /** Newest first. */
     public List<LoggedMessage> log(String id, Optional<LoggedMessage.State> state, int offset) {
 
-        return databases.of(
+        return databases.inTransaction(
                 team.leader().organisation(),
-                session -> new WebhookMessageRepository(session, Sql.ascii(id)).log(states(state), offset, MESSAGES_MAX));
+                () -> webhookMessageRepositoryFactory
+                        .create(AsciiColumn.searchValue(id))
+                        .log(states(state), offset, MESSAGES_MAX));
     }
 
     public ListRows<LoggedMessage> log(String id, Optional<LoggedMessage.State> state, ListQuery query) {
         OrganisationId own = team.leader().organisation();
         return databases
-                .of(own, session -> new WebhookMessageRepository(session, Sql.ascii(id)).numbers(states(state), query))
-                .load(numbers -> databases.of(
+                .inTransaction(
                         own,
-                        session -> new WebhookMessageRepository(session, Sql.ascii(id)).logged(SqlList.inOrder("number", numbers))));
+                        () -> webhookMessageRepositoryFactory
+                                .create(AsciiColumn.searchValue(id))
+                                .numbers(states(state), query))
+                .load(numbers -> databases.inTransaction(own, () -> webhookRepository.loggedInOrder(id, numbers)));
     }
 
     private static List<LoggedMessage.State> states(Optional<LoggedMessage.State> only) {

@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.DomainEventRepository;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.outbound.OutboundGuard;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -14,7 +13,6 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.hibernate.Session;
 
 /** Lets an organisation's administrators add, change, switch and delete webhooks. */
 @ApplicationScoped
@@ -38,6 +36,8 @@ public class ManagingWebhooks {
     private final DomainEventRepository domainEventRepository;
     private final ChatRepository chatRepository;
     private final Clock clock;
+    private final WebhookQueries webhookQueries;
+    private final WebhookRepository webhookRepository;
 
     @Inject
     ManagingWebhooks(
@@ -46,13 +46,17 @@ public class ManagingWebhooks {
             OutboundGuard guard,
             DomainEventRepository domainEventRepository,
             ChatRepository chatRepository,
-            Clock clock) {
+            Clock clock,
+            WebhookQueries webhookQueries,
+            WebhookRepository webhookRepository) {
         this.changes = changes;
         this.queue = queue;
         this.guard = guard;
         this.domainEventRepository = domainEventRepository;
         this.chatRepository = chatRepository;
         this.clock = clock;
+        this.webhookQueries = webhookQueries;
+        this.webhookRepository = webhookRepository;
     }
 
     /** It gets the events from now on. */
@@ -63,10 +67,7 @@ public class ManagingWebhooks {
             return fault.get();
         }
         long afterEvent = domainEventRepository.lastNumber(admin.organisation());
-        return changes.add(
-                        admin,
-                        form,
-                        (session, grantor) -> queue.open(session, grantor, Webhook.Source.EVENTS, form, afterEvent))
+        return changes.add(admin, form, grantor -> queue.open(grantor, Webhook.Source.EVENTS, form, afterEvent))
                 .<Outcome>map(opened -> new Added(opened.id(), opened.secret()))
                 .orElse(new NotSaved("", "webhook.too-many"));
     }
@@ -80,8 +81,8 @@ public class ManagingWebhooks {
         }
         ChatAccess access = new ChatAccess(form.settings().format(), form.url(), form.signingSecret());
         WebhookForm shown = form.asWebhook(access);
-        return changes.<Outcome>add(admin, shown, (session, grantor) -> {
-                    String id = queue.insert(session, grantor, Webhook.Source.SUBSCRIPTION, shown, 0);
+        return changes.<Outcome>add(admin, shown, grantor -> {
+                    String id = queue.insert(grantor, Webhook.Source.SUBSCRIPTION, shown, 0);
                     chatRepository.store(id, form.settings(), access);
                     return new Added(id, "");
                 })
@@ -129,16 +130,15 @@ public class ManagingWebhooks {
     /** @param change runs in the transaction */
     private Optional<NotSaved> replace(SignedIn admin, String id, Function<Webhook, WebhookForm> change) {
         Grantor grantor = changes.grantor(admin);
-        boolean found = changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, (session, webhook) -> {
+        boolean found = changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
                     WebhookForm form = change.apply(webhook);
-                    new WebhookRepository(session)
-                            .set(
-                                    id,
-                                    "label = ?, url = ?, types = ?",
-                                    form.name(),
-                                    form.url(),
-                                    String.join("\n", form.types()));
-                    return restart(session, grantor, webhook);
+                    webhookRepository.set(
+                            id,
+                            "label = ?, url = ?, types = ?",
+                            form.name(),
+                            form.url(),
+                            String.join("\n", form.types()));
+                    return restart(grantor, webhook);
                 })
                 .isPresent();
         return found ? Optional.empty() : Optional.of(new NotSaved("", "webhook.unknown"));
@@ -161,22 +161,21 @@ public class ManagingWebhooks {
     public boolean switchOn(String id) {
         SignedIn admin = changes.administrator();
         Grantor grantor = changes.grantor(admin);
-        return changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, (session, webhook) -> {
-                    new WebhookRepository(session).set(id, "state = 'ON'");
-                    return restart(session, grantor, webhook);
+        return changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
+                    webhookRepository.set(id, "state = 'ON'");
+                    return restart(grantor, webhook);
                 })
                 .isPresent();
     }
 
-    private long restart(Session session, Grantor grantor, Webhook webhook) {
-        new WebhookRepository(session)
-                .set(webhook.id(), "?, failures = 0, failing_since = 0, paused_until = 0", grantor.assignments());
-        return new WebhookMessageRepository(session, webhook.id()).requeue(Sql.of("state = 'PENDING'"), clock.millis());
+    private long restart(Grantor grantor, Webhook webhook) {
+        webhookQueries.restart(webhook.id(), grantor);
+        return webhookRepository.resendPending(webhook.id(), clock.millis());
     }
 
     public boolean switchOff(String id) {
-        return changes.apply(changes.administrator(), id, SecurityEvent.Kind.WEBHOOK_CHANGED, (session, webhook) -> {
-                    new WebhookRepository(session).set(id, "state = 'OFF'");
+        return changes.apply(changes.administrator(), id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
+                    webhookRepository.set(id, "state = 'OFF'");
                     return true;
                 })
                 .isPresent();
@@ -188,15 +187,12 @@ public class ManagingWebhooks {
         return changes.find(admin, id)
                 .filter(webhook -> webhook.chat().isEmpty())
                 .flatMap(found -> changes.apply(
-                        admin,
-                        id,
-                        SecurityEvent.Kind.WEBHOOK_SECRET,
-                        (session, webhook) -> queue.renewSecret(session, webhook.id())));
+                        admin, id, SecurityEvent.Kind.WEBHOOK_SECRET, webhook -> queue.renewSecret(webhook.id())));
     }
 
     public boolean delete(String id) {
-        return changes.apply(changes.administrator(), id, SecurityEvent.Kind.WEBHOOK_DELETED, (session, webhook) -> {
-                    queue.close(session, id);
+        return changes.apply(changes.administrator(), id, SecurityEvent.Kind.WEBHOOK_DELETED, webhook -> {
+                    webhookRepository.delete(id);
                     return true;
                 })
                 .isPresent();

@@ -24,6 +24,8 @@ public class ResendingMessages {
     private final MessageQueue queue;
     private final SendingMessages sending;
     private final ChatNotificationListener chats;
+    private final WebhookMessageRepository.Factory webhookMessageRepositoryFactory;
+    private final WebhookRepository webhookRepository;
 
     @Inject
     ResendingMessages(
@@ -31,18 +33,22 @@ public class ResendingMessages {
             Team team,
             MessageQueue queue,
             SendingMessages sending,
-            ChatNotificationListener chats) {
+            ChatNotificationListener chats,
+            WebhookMessageRepository.Factory webhookMessageRepositoryFactory,
+            WebhookRepository webhookRepository) {
         this.unitOfWork = unitOfWork;
         this.team = team;
         this.queue = queue;
         this.sending = sending;
         this.chats = chats;
+        this.webhookMessageRepositoryFactory = webhookMessageRepositoryFactory;
+        this.webhookRepository = webhookRepository;
     }
 
     public Optional<WebhookAttempt> test(String webhook) {
         OrganisationId self = team.leader().organisation();
         return unitOfWork
-                .readDatabaseOf(self, session -> queue.find(session, webhook))
+                .readDatabaseOf(self, () -> queue.find(webhook))
                 .map(found -> TESTS.work(() -> sending.test(self, found, testMessage(found))));
     }
 
@@ -50,7 +56,8 @@ public class ResendingMessages {
         String key = unitOfWork.newId();
         return webhook.chat()
                 .map(chat -> chats.test(webhook.id(), chat, key))
-                .orElseGet(() -> NewMessage.of(new StoredEvent(0, WebhookMessageRepository.TEST, key, unitOfWork.now(), "{}")));
+                .orElseGet(() ->
+                        NewMessage.of(new StoredEvent(0, WebhookMessageRepository.TEST, key, unitOfWork.now(), "{}")));
     }
 
     /** Returns the number of messages that were queued. */
@@ -70,10 +77,10 @@ public class ResendingMessages {
     private Optional<Long> requeue(String webhook, Sql condition) {
         return unitOfWork.inDatabaseOf(
                 team.leader().organisation(),
-                session -> new WebhookRepository(session).lock(webhook).map(found -> {
-                    new WebhookRepository(session).set(webhook, "paused_until = 0");
+                () -> webhookRepository.lock(webhook).map(found -> {
+                    webhookRepository.set(webhook, "paused_until = 0");
                     queue.wakeAfterCommit();
-                    return new WebhookMessageRepository(session, webhook).requeue(condition, unitOfWork.now());
+                    return webhookMessageRepositoryFactory.create(webhook).requeue(condition, unitOfWork.now());
                 }));
     }
 }

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Sends one message, or a chat's backlog as one, and stores what came of it. After a crash between the two it is sent again, with the same id. */
 @ApplicationScoped
@@ -28,7 +27,8 @@ class SendingMessages {
     /** More than fit into one message of a chat. */
     private static final int MERGED_MAX = 50;
 
-    private record Call(List<WebhookMessageRepository.Outgoing> messages, OutboundRequest request, Optional<ChatAccess> chat) {}
+    private record Call(
+            List<WebhookMessageRepository.Outgoing> messages, OutboundRequest request, Optional<ChatAccess> chat) {}
 
     private record Leased(Call call, long until) {}
 
@@ -41,6 +41,8 @@ class SendingMessages {
     private final Events events;
     private final ChatRepository chatRepository;
     private final Clock clock;
+    private final WebhookMessageRepository.Factory webhookMessageRepositoryFactory;
+    private final WebhookRepository webhookRepository;
 
     @Inject
     SendingMessages(
@@ -49,32 +51,35 @@ class SendingMessages {
             OutboundGuard guard,
             Events events,
             ChatRepository chatRepository,
-            Clock clock) {
+            Clock clock,
+            WebhookMessageRepository.Factory webhookMessageRepositoryFactory,
+            WebhookRepository webhookRepository) {
         this.databases = databases;
         this.secrets = secrets;
         this.guard = guard;
         this.events = events;
         this.chatRepository = chatRepository;
         this.clock = clock;
+        this.webhookMessageRepositoryFactory = webhookMessageRepositoryFactory;
+        this.webhookRepository = webhookRepository;
     }
 
     /** False when no message is due, or another thread or web node is sending. */
     boolean sendNext(OrganisationId organisation, String id, Runnable beforeCall) {
-        Optional<Leased> next = databases.of(
+        Optional<Leased> next = databases.inTransaction(
                 organisation,
-                session -> new WebhookRepository(session)
+                () -> webhookRepository
                         .lock(id)
                         .filter(webhook -> webhook.isReady(clock.millis()))
-                        .flatMap(webhook -> lease(session, webhook)));
+                        .flatMap(webhook -> lease(webhook)));
         next.ifPresent(leased -> {
             beforeCall.run();
             Tried tried = post(leased.call());
-            databases.of(organisation, session -> {
-                new WebhookRepository(session)
+            databases.inTransaction(organisation, () -> {
+                webhookRepository
                         .lock(id)
                         .filter(webhook -> webhook.leaseUntil() == leased.until())
-                        .ifPresent(
-                                webhook -> store(session, webhook, leased.call().messages(), tried));
+                        .ifPresent(webhook -> store(webhook, leased.call().messages(), tried));
                 return true;
             });
         });
@@ -83,12 +88,13 @@ class SendingMessages {
 
     /** Sends a message once and logs it; the webhook's state does not matter and does not change. */
     WebhookAttempt test(OrganisationId organisation, Webhook webhook, NewMessage message) {
-        WebhookMessageRepository.Outgoing outgoing = new WebhookMessageRepository.Outgoing(message.id(webhook.id()), message.body(), Map.of(), 0);
-        WebhookAttempt attempt = post(databases.of(organisation, session -> call(session, webhook, List.of(outgoing))))
+        WebhookMessageRepository.Outgoing outgoing =
+                new WebhookMessageRepository.Outgoing(message.id(webhook.id()), message.body(), Map.of(), 0);
+        WebhookAttempt attempt = post(databases.inTransaction(organisation, () -> call(webhook, List.of(outgoing))))
                 .attempt();
-        return databases.of(organisation, session -> {
-            if (new WebhookRepository(session).lock(webhook.id()).isPresent()) {
-                WebhookMessageRepository messages = new WebhookMessageRepository(session, webhook.id());
+        return databases.inTransaction(organisation, () -> {
+            if (webhookRepository.lock(webhook.id()).isPresent()) {
+                WebhookMessageRepository messages = webhookMessageRepositoryFactory.create(webhook.id());
                 messages.add(List.of(message), attempt.at());
                 messages.tried(
                         outgoing.id(),
@@ -100,23 +106,25 @@ class SendingMessages {
         });
     }
 
-    private Optional<Leased> lease(Session session, Webhook webhook) {
+    private Optional<Leased> lease(Webhook webhook) {
         long until = WorkKind.WEBHOOKS.leaseEnd(clock.millis());
-        List<WebhookMessageRepository.Outgoing> due = new WebhookMessageRepository(session, webhook.id())
+        List<WebhookMessageRepository.Outgoing> due = webhookMessageRepositoryFactory
+                .create(webhook.id())
                 .due(clock.millis(), webhook.chat().isPresent() ? MERGED_MAX : 1);
         if (due.isEmpty()) {
             return Optional.empty();
         }
-        new WebhookRepository(session).set(webhook.id(), "lease_until = ?", until);
-        return Optional.of(new Leased(call(session, webhook, due), until));
+        webhookRepository.set(webhook.id(), "lease_until = ?", until);
+        return Optional.of(new Leased(call(webhook, due), until));
     }
 
-    private Call call(Session session, Webhook webhook, List<WebhookMessageRepository.Outgoing> due) {
+    private Call call(Webhook webhook, List<WebhookMessageRepository.Outgoing> due) {
         if (webhook.chat().isEmpty()) {
-            return new Call(due, secrets.signed(session, webhook, due.getFirst()), Optional.empty());
+            return new Call(due, secrets.signed(webhook, due.getFirst()), Optional.empty());
         }
         ChatAccess chat = chatRepository.access(webhook).orElseThrow();
-        List<String> texts = due.stream().map(WebhookMessageRepository.Outgoing::body).toList();
+        List<String> texts =
+                due.stream().map(WebhookMessageRepository.Outgoing::body).toList();
         int count = chat.fitting(texts);
         return new Call(
                 due.subList(0, count), chat.request(texts.subList(0, count), clock.instant()), Optional.of(chat));
@@ -147,39 +155,39 @@ class SendingMessages {
         }
     }
 
-    private void store(Session session, Webhook webhook, List<WebhookMessageRepository.Outgoing> messages, Tried tried) {
-        WebhookRepository rows = new WebhookRepository(session);
+    private void store(Webhook webhook, List<WebhookMessageRepository.Outgoing> messages, Tried tried) {
+
         if (tried.attempt().succeeded()) {
-            messages.forEach(message -> new WebhookMessageRepository(session, webhook.id())
+            messages.forEach(message -> webhookMessageRepositoryFactory
+                    .create(webhook.id())
                     .tried(message.id(), tried.attempt(), LoggedMessage.State.DELIVERED, clock.millis()));
-            rows.set(
+            webhookRepository.set(
                     webhook.id(), "lease_until = 0, failures = 0, failing_since = 0, delivered_at = ?", clock.millis());
         } else {
-            storeFailure(session, webhook, messages, tried);
+            storeFailure(webhook, messages, tried);
         }
         if (webhook.chat().isPresent()) {
-            rows.set(
+            webhookRepository.set(
                     webhook.id(),
                     "paused_until = GREATEST(paused_until, ?)",
                     clock.millis() + ChatAccess.PAUSE.toMillis());
         }
     }
 
-    private void storeFailure(Session session, Webhook webhook, List<WebhookMessageRepository.Outgoing> failed, Tried tried) {
+    private void storeFailure(Webhook webhook, List<WebhookMessageRepository.Outgoing> failed, Tried tried) {
         long now = clock.millis();
         int status = tried.status();
         long since = webhook.failingSince() == 0 ? now : webhook.failingSince();
         Duration pause = RetrySchedule.ofReceiver(status, tried.retryAfter(), webhook.failures(), clock.instant());
-        new WebhookRepository(session)
-                .set(
-                        webhook.id(),
-                        "lease_until = 0, failures = failures + 1, failing_since = ?, paused_until = ?",
-                        since,
-                        now + pause.toMillis());
-        WebhookMessageRepository messages = new WebhookMessageRepository(session, webhook.id());
+        webhookRepository.set(
+                webhook.id(),
+                "lease_until = 0, failures = failures + 1, failing_since = ?, paused_until = ?",
+                since,
+                now + pause.toMillis());
+        WebhookMessageRepository messages = webhookMessageRepositoryFactory.create(webhook.id());
         if (status == GONE || now - since >= RetrySchedule.FAILING_MAX.toMillis()) {
             failed.forEach(message -> messages.tried(message.id(), tried.attempt(), LoggedMessage.State.PENDING, now));
-            switchOff(session, webhook, status == GONE ? Webhook.State.GONE : Webhook.State.FAILED);
+            switchOff(webhook, status == GONE ? Webhook.State.GONE : Webhook.State.FAILED);
             return;
         }
         for (WebhookMessageRepository.Outgoing message : failed) {
@@ -187,7 +195,7 @@ class SendingMessages {
             Optional<Duration> retry = RetrySchedule.ofMessage(failed.getFirst().id(), message.attempts());
             if (retry.isEmpty()) {
                 messages.tried(message.id(), tried.attempt(), LoggedMessage.State.FAILED, now);
-                publish(session, webhook, WebhookFailed.Kind.GIVEN_UP);
+                publish(webhook, WebhookFailed.Kind.GIVEN_UP);
             } else {
                 messages.tried(
                         message.id(),
@@ -195,18 +203,18 @@ class SendingMessages {
                         LoggedMessage.State.PENDING,
                         now + retry.get().toMillis());
                 if (now - since >= NOTIFIED_AFTER.toMillis()) {
-                    publish(session, webhook, WebhookFailed.Kind.FAILING);
+                    publish(webhook, WebhookFailed.Kind.FAILING);
                 }
             }
         }
     }
 
-    void switchOff(Session session, Webhook webhook, Webhook.State why) {
-        new WebhookRepository(session).set(webhook.id(), "state = ?", why.name());
-        publish(session, webhook, WebhookFailed.Kind.SWITCHED_OFF);
+    void switchOff(Webhook webhook, Webhook.State why) {
+        webhookRepository.set(webhook.id(), "state = ?", why.name());
+        publish(webhook, WebhookFailed.Kind.SWITCHED_OFF);
     }
 
-    private void publish(Session session, Webhook webhook, WebhookFailed.Kind kind) {
-        events.publish(session, new WebhookFailed(webhook.id(), webhook.label(), kind, clock.millis()));
+    private void publish(Webhook webhook, WebhookFailed.Kind kind) {
+        events.publish(new WebhookFailed(webhook.id(), webhook.label(), kind, clock.millis()));
     }
 }

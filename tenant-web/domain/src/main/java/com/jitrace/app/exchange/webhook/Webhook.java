@@ -1,11 +1,7 @@
 package com.jitrace.app.exchange.webhook;
 
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.notification.NotificationTopic;
-import com.jitrace.app.text.Language;
 import java.net.URI;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
@@ -68,31 +64,5 @@ public record Webhook(
 
     boolean isReady(long now) {
         return state == State.ON && Math.max(pausedUntil, leaseUntil) <= now;
-    }
-
-    static Webhook read(ResultSet row) throws SQLException {
-        List<String> types = row.getString("types").lines().toList();
-        String format = row.getString("chat_format");
-        Optional<ChatSettings> chat = format.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new ChatSettings(
-                        ChatFormat.valueOf(format),
-                        new Language(row.getString("chat_language")),
-                        types.stream().map(NotificationTopic::valueOf).toList()));
-        return new Webhook(
-                row.getString("id"),
-                chat.isPresent() ? Source.NOTIFICATIONS : Source.valueOf(row.getString("source")),
-                row.getString("label"),
-                row.getString("url"),
-                chat.isPresent() ? List.of() : types,
-                Grantor.read(row),
-                State.valueOf(row.getString("state")),
-                row.getLong("event_number"),
-                row.getInt("failures"),
-                row.getLong("failing_since"),
-                row.getLong("delivered_at"),
-                row.getLong("paused_until"),
-                row.getLong("lease_until"),
-                chat);
     }
 }

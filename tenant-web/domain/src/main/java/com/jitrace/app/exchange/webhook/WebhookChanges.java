@@ -8,13 +8,11 @@ import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.net.URI;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import org.hibernate.Session;
+import java.util.function.Function;
 
 /** Changes a webhook for an administrator, together with its entry in the security log. */
 @ApplicationScoped
@@ -24,14 +22,22 @@ class WebhookChanges {
     private final SecurityLog log;
     private final MessageQueue queue;
     private final GrantorQueries grantorQueries;
+    private final WebhookRepository webhookRepository;
 
     @Inject
-    WebhookChanges(Databases databases, Team team, SecurityLog log, MessageQueue queue, GrantorQueries grantorQueries) {
+    WebhookChanges(
+            Databases databases,
+            Team team,
+            SecurityLog log,
+            MessageQueue queue,
+            GrantorQueries grantorQueries,
+            WebhookRepository webhookRepository) {
         this.databases = databases;
         this.team = team;
         this.log = log;
         this.queue = queue;
         this.grantorQueries = grantorQueries;
+        this.webhookRepository = webhookRepository;
     }
 
     /** A webhook gives the organisation's data away, so an open browser alone is not enough. */
@@ -46,38 +52,32 @@ class WebhookChanges {
     }
 
     /** Empty when the organisation has the most webhooks already. */
-    <T> Optional<T> add(SignedIn admin, WebhookForm form, BiFunction<Session, Grantor, T> insert) {
+    <T> Optional<T> add(SignedIn admin, WebhookForm form, Function<Grantor, T> insert) {
         Grantor grantor = grantor(admin);
-        return databases.of(admin.organisation(), session -> {
-            if (Sql.of("SELECT COUNT(*) FROM webhook WHERE source = 'EVENTS' OR chat_format <> '' FOR UPDATE")
-                            .number(session)
-                    >= ManagingWebhooks.WEBHOOKS_MAX) {
+        return databases.inTransaction(admin.organisation(), () -> {
+            if (webhookRepository.lockAndCount() >= ManagingWebhooks.WEBHOOKS_MAX) {
                 return Optional.empty();
             }
-            log.record(
-                    session,
+            log.recordInTransaction(
                     admin,
                     SecurityEvent.Kind.WEBHOOK_ADDED,
                     URI.create(form.url()).getHost());
-            return Optional.of(insert.apply(session, grantor));
+            return Optional.of(insert.apply(grantor));
         });
     }
 
     Optional<Webhook> find(SignedIn admin, String id) {
-        return databases.of(admin.organisation(), session -> queue.find(session, id));
+        return databases.inTransaction(admin.organisation(), () -> queue.find(id));
     }
 
     /** Empty when there is no such webhook. The log names the host that it has afterwards. */
-    <T> Optional<T> apply(SignedIn admin, String id, SecurityEvent.Kind kind, BiFunction<Session, Webhook, T> change) {
-        return databases.of(
+    <T> Optional<T> apply(SignedIn admin, String id, SecurityEvent.Kind kind, Function<Webhook, T> change) {
+        return databases.inTransaction(
                 admin.organisation(),
-                session -> new WebhookRepository(session).lock(id).map(webhook -> {
-                    T result = change.apply(session, webhook);
-                    log.record(
-                            session,
-                            admin,
-                            kind,
-                            queue.find(session, id).orElse(webhook).host());
+                () -> webhookRepository.lock(id).map(webhook -> {
+                    T result = change.apply(webhook);
+                    log.recordInTransaction(
+                            admin, kind, queue.find(id).orElse(webhook).host());
                     queue.wakeAfterCommit();
                     return result;
                 }));

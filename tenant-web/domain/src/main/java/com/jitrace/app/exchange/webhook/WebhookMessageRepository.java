@@ -4,6 +4,8 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -137,5 +139,20 @@ record WebhookMessageRepository(Session session, String webhook) {
                         session,
                         row -> new WebhookAttempt(
                                 row.getLong(1), row.getLong(2), row.getInt(3), row.getString(4), row.getString(5)));
+    }
+
+    /** Holds what each {@link WebhookMessageRepository} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final Session session;
+
+        @Inject
+        Factory(Session session) {
+            this.session = session;
+        }
+
+        WebhookMessageRepository create(String webhook) {
+            return new WebhookMessageRepository(session, webhook);
+        }
     }
 }

@@ -1,28 +1,44 @@
 package com.jitrace.app.exchange.webhook;
 
 import com.jitrace.app.organisation.event.DomainEvent;
+import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.GrantorFactQueries;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
 /** The webhooks of an organisation, in the caller's transaction. */
-record WebhookRepository(Session session) {
+@Dependent
+public class WebhookRepository {
+
+    private final Session session;
+    private final WebhookMessageRepository.Factory webhookMessageRepositoryFactory;
+
+    @Inject
+    WebhookRepository(Session session, WebhookMessageRepository.Factory webhookMessageRepositoryFactory) {
+        this.session = session;
+        this.webhookMessageRepositoryFactory = webhookMessageRepositoryFactory;
+    }
+
     List<Webhook> all() {
-        return Sql.of("SELECT * FROM webhook ORDER BY created_at, id").list(session, Webhook::read);
+        return Sql.of("SELECT * FROM webhook ORDER BY created_at, id").list(session, ChatRepository::read);
     }
 
     Optional<Webhook> find(String id) {
-        return Sql.of("SELECT * FROM webhook WHERE id = ?", Sql.ascii(id)).list(session, Webhook::read).stream()
+        return Sql.of("SELECT * FROM webhook WHERE id = ?", Sql.ascii(id)).list(session, ChatRepository::read).stream()
                 .findFirst();
     }
 
     /** Every change of a webhook or its messages begins with this. */
     Optional<Webhook> lock(String id) {
         return Sql.of("SELECT * FROM webhook WHERE id = ? FOR UPDATE", Sql.ascii(id))
-                .list(session, Webhook::read)
+                .list(session, ChatRepository::read)
                 .stream()
                 .findFirst();
     }
@@ -44,5 +60,53 @@ record WebhookRepository(Session session) {
     void set(String id, String assignments, Object... values) {
         Sql.of("UPDATE webhook SET ? WHERE id = ?", Sql.of(assignments, values), id)
                 .execute(session);
+    }
+
+    /** Deletes a receiver with its secrets, messages and log. */
+    public void delete(String webhook) {
+        Sql.of("DELETE FROM webhook WHERE id = ?", webhook).execute(session);
+    }
+
+    List<LoggedMessage> loggedInOrder(String id, List<String> numbers) {
+        return webhookMessageRepositoryFactory.create(Sql.ascii(id)).logged(SqlList.inOrder("number", numbers));
+    }
+
+    long resendPending(String webhookId, long now) {
+        return webhookMessageRepositoryFactory.create(webhookId).requeue(Sql.of("state = 'PENDING'"), now);
+    }
+
+    void insert(String id, Webhook.Source source, WebhookForm form, long afterEvent, long now, Grantor grantor) {
+        Sql.of(
+                        "INSERT INTO webhook (id, source, label, url, types, event_number, created_at, "
+                                + Grantor.COLUMNS + ") VALUES (?, ?)",
+                        List.of(
+                                id,
+                                source.name(),
+                                form.name(),
+                                form.url(),
+                                String.join("\n", form.types()),
+                                afterEvent,
+                                now),
+                        GrantorFactQueries.values(grantor))
+                .execute(session);
+    }
+
+    long lockAndCount() {
+        return Sql.of("SELECT COUNT(*) FROM webhook WHERE source = 'EVENTS' OR chat_format <> '' FOR UPDATE")
+                .number(session);
+    }
+
+    void markSecretReplaced(long now, String webhook) {
+        Sql.of("UPDATE webhook_secret SET replaced_at = ? WHERE webhook_id = ? AND replaced_at = 0", now, webhook)
+                .execute(session);
+    }
+
+    List<byte[]> validSecrets(String webhook, long since, int signaturesMax) {
+        return Sql.of(
+                        "SELECT wrapped_key FROM webhook_secret WHERE webhook_id = ? AND (replaced_at = 0 OR replaced_at > ?) ORDER BY id DESC LIMIT ?",
+                        webhook,
+                        since,
+                        signaturesMax)
+                .list(session, row -> row.getBytes(1));
     }
 }

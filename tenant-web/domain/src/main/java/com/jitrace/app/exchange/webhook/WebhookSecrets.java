@@ -35,34 +35,40 @@ class WebhookSecrets {
     private final Keyring keyring;
     private final RandomGenerator random;
     private final Clock clock;
+    private final Session session;
+    private final WebhookRepository webhookRepository;
 
     @Inject
-    WebhookSecrets(Databases databases, Keyring keyring, RandomGenerator random, Clock clock) {
+    WebhookSecrets(
+            Databases databases,
+            Keyring keyring,
+            RandomGenerator random,
+            Clock clock,
+            Session session,
+            WebhookRepository webhookRepository) {
         this.databases = databases;
         this.keyring = keyring;
         this.random = random;
         this.clock = clock;
+        this.session = session;
+        this.webhookRepository = webhookRepository;
     }
 
     /** Returns the new secret as receivers' libraries take it. */
-    String renew(Session session, String webhook) {
+    String renew(String webhook) {
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
-        Sql.of(
-                        "UPDATE webhook_secret SET replaced_at = ? WHERE webhook_id = ? AND replaced_at = 0",
-                        clock.millis(),
-                        webhook)
-                .execute(session);
+        webhookRepository.markSecretReplaced(clock.millis(), webhook);
         Sql.of(
                         "INSERT INTO webhook_secret (webhook_id, wrapped_key) VALUES (?, ?)",
                         webhook,
-                        keyring.wrapSecret(session, databases.workingFor(), KIND, webhook, secret))
+                        keyring.wrapSecret(databases.workingFor(), KIND, webhook, secret))
                 .execute(session);
         return "whsec_" + Base64.getEncoder().encodeToString(secret);
     }
 
     /** The request that sends the message now, with one signature for each valid secret (Standard Webhooks 1.0.0, "Signature scheme"). */
-    OutboundRequest signed(Session session, Webhook webhook, WebhookMessageRepository.Outgoing message) {
+    OutboundRequest signed(Webhook webhook, WebhookMessageRepository.Outgoing message) {
         String timestamp = Long.toString(clock.instant().getEpochSecond());
         String content = message.id() + "." + timestamp + "." + message.body();
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -72,22 +78,16 @@ class WebhookSecrets {
         headers.put("webhook-timestamp", timestamp);
         headers.put(
                 "webhook-signature",
-                valid(session, webhook.id()).stream()
+                valid(webhook.id()).stream()
                         .map(secret -> "v1," + hmac(secret, content))
                         .collect(Collectors.joining(" ")));
         return OutboundRequest.of(
                 "POST", URI.create(webhook.url()), headers, message.body().getBytes(StandardCharsets.UTF_8));
     }
 
-    private List<byte[]> valid(Session session, String webhook) {
-        return Sql.of(
-                        "SELECT wrapped_key FROM webhook_secret WHERE webhook_id = ? AND (replaced_at = 0 OR replaced_at > ?) ORDER BY id DESC LIMIT ?",
-                        webhook,
-                        clock.millis() - OVERLAP.toMillis(),
-                        SIGNATURES_MAX)
-                .list(session, row -> row.getBytes(1))
-                .stream()
-                .map(wrapped -> keyring.unwrapSecret(session, databases.workingFor(), KIND, webhook, wrapped))
+    private List<byte[]> valid(String webhook) {
+        return webhookRepository.validSecrets(webhook, clock.millis() - OVERLAP.toMillis(), SIGNATURES_MAX).stream()
+                .map(wrapped -> keyring.unwrapSecret(databases.workingFor(), KIND, webhook, wrapped))
                 .toList();
     }
 

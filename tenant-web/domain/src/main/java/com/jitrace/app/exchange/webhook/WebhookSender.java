@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.hibernate.Session;
 
 /**
  * Takes one step for a webhook: sends a message, or else makes messages of new events. So while a receiver is down, its backlog stays in the event log
@@ -35,6 +33,8 @@ class WebhookSender implements BackgroundWork {
     private final Clock clock;
     private final DueWebhooks due;
     private final RandomGenerator random;
+    private final WebhookMessageRepository.Factory webhookMessageRepositoryFactory;
+    private final WebhookRepository webhookRepository;
 
     @Inject
     WebhookSender(
@@ -44,7 +44,9 @@ class WebhookSender implements BackgroundWork {
             SendingMessages sending,
             Clock clock,
             DueWebhooks due,
-            RandomGenerator random) {
+            RandomGenerator random,
+            WebhookMessageRepository.Factory webhookMessageRepositoryFactory,
+            WebhookRepository webhookRepository) {
         this.databases = databases;
         this.domainEventRepository = domainEventRepository;
         this.rights = rights;
@@ -52,6 +54,8 @@ class WebhookSender implements BackgroundWork {
         this.clock = clock;
         this.due = due;
         this.random = random;
+        this.webhookMessageRepositoryFactory = webhookMessageRepositoryFactory;
+        this.webhookRepository = webhookRepository;
     }
 
     @Override
@@ -63,11 +67,10 @@ class WebhookSender implements BackgroundWork {
     @Override
     public NextTurn takeTurn(Turn turn) {
         OrganisationId organisation = turn.organisation();
-        List<String> ready =
-                databases.read(organisation, session -> due.times(session, organisation)).entrySet().stream()
-                        .filter(time -> time.getValue() <= clock.millis() && !running.contains(time.getKey()))
-                        .map(Map.Entry::getKey)
-                        .toList();
+        List<String> ready = databases.readOnly(organisation, () -> due.times(organisation)).entrySet().stream()
+                .filter(time -> time.getValue() <= clock.millis() && !running.contains(time.getKey()))
+                .map(Map.Entry::getKey)
+                .toList();
         if (ready.isEmpty()) {
             return NextTurn.WHEN_WOKEN;
         }
@@ -88,42 +91,34 @@ class WebhookSender implements BackgroundWork {
 
     /** @param beforeCall runs before the receiver is called, which may take long */
     private void step(OrganisationId organisation, String id, Runnable beforeCall) {
-        databases
-                .read(organisation, session -> new WebhookRepository(session).find(id))
-                .ifPresent(webhook -> {
-                    if (!rights.hold(webhook)) {
-                        ifUnchanged(
-                                organisation,
-                                webhook,
-                                session -> sending.switchOff(session, webhook, Webhook.State.ACCESS_ENDED));
-                    } else if (!sending.sendNext(organisation, id, beforeCall)
-                            && webhook.source() == Webhook.Source.EVENTS) {
-                        collect(organisation, webhook);
-                    }
-                });
+        databases.readOnly(organisation, () -> webhookRepository.find(id)).ifPresent(webhook -> {
+            if (!rights.hold(webhook)) {
+                ifUnchanged(organisation, webhook, () -> sending.switchOff(webhook, Webhook.State.ACCESS_ENDED));
+            } else if (!sending.sendNext(organisation, id, beforeCall) && webhook.source() == Webhook.Source.EVENTS) {
+                collect(organisation, webhook);
+            }
+        });
     }
 
     private void collect(OrganisationId organisation, Webhook webhook) {
-        List<StoredEvent> events = domainEventRepository.after(organisation, webhook.eventNumber(), Set.of(), EVENTS_PER_STEP_MAX);
+        List<StoredEvent> events =
+                domainEventRepository.after(organisation, webhook.eventNumber(), Set.of(), EVENTS_PER_STEP_MAX);
         List<NewMessage> messages = events.stream()
                 .filter(event -> webhook.wants(event.type()))
                 .map(NewMessage::of)
                 .toList();
         if (!events.isEmpty()) {
-            ifUnchanged(organisation, webhook, session -> {
-                new WebhookMessageRepository(session, webhook.id()).add(messages, clock.millis());
-                new WebhookRepository(session)
-                        .set(webhook.id(), "event_number = ?", events.getLast().number());
+            ifUnchanged(organisation, webhook, () -> {
+                webhookMessageRepositoryFactory.create(webhook.id()).add(messages, clock.millis());
+                webhookRepository.set(
+                        webhook.id(), "event_number = ?", events.getLast().number());
             });
         }
     }
 
-    private void ifUnchanged(OrganisationId organisation, Webhook webhook, Consumer<Session> change) {
-        databases.of(organisation, session -> {
-            new WebhookRepository(session)
-                    .lock(webhook.id())
-                    .filter(webhook::equals)
-                    .ifPresent(same -> change.accept(session));
+    private void ifUnchanged(OrganisationId organisation, Webhook webhook, Runnable change) {
+        databases.inTransaction(organisation, () -> {
+            webhookRepository.lock(webhook.id()).filter(webhook::equals).ifPresent(same -> change.run());
             return true;
         });
     }

@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Note;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -26,15 +27,22 @@ class RuleSetNoteRepository {
     private final Commitments commitments;
     private final Outbox outbox;
     private final ChainGateway chain;
+    private final OutboxRepository outboxRepository;
 
     @Inject
     RuleSetNoteRepository(
-            Session session, ChainRules rules, Commitments commitments, Outbox outbox, ChainGateway chain) {
+            Session session,
+            ChainRules rules,
+            Commitments commitments,
+            Outbox outbox,
+            ChainGateway chain,
+            OutboxRepository outboxRepository) {
         this.session = session;
         this.rules = rules;
         this.commitments = commitments;
         this.outbox = outbox;
         this.chain = chain;
+        this.outboxRepository = outboxRepository;
     }
 
     boolean arePossible() {
@@ -42,27 +50,22 @@ class RuleSetNoteRepository {
     }
 
     Sent send(SignedIn who, String party, int version, String content) {
-        String commitment = commitments.createCommitment(
-                session,
-                CanonicalJson.EMPTY
-                        .with(
-                                "packFile",
-                                Hash.over(content.getBytes(StandardCharsets.UTF_8))
-                                        .hex())
-                        .with("version", version));
-        return new Sent(
-                commitment,
-                outbox.add(session, who.organisation(), party, "rules", who, List.of(new Note(commitment))));
+        String commitment = commitments.createCommitment(CanonicalJson.EMPTY
+                .with(
+                        "packFile",
+                        Hash.over(content.getBytes(StandardCharsets.UTF_8)).hex())
+                .with("version", version));
+        return new Sent(commitment, outbox.add(who.organisation(), party, "rules", who, List.of(new Note(commitment))));
     }
 
     boolean isRefused(long outboxId) {
-        return outbox.refused(session, outboxId).isPresent();
+        return outboxRepository.refused(outboxId).isPresent();
     }
 
     /** Empty until it is final. */
     Optional<Long> leafIndex(long outboxId) {
         // entries follow their batch's own leaf
-        return outbox.certified(session, outboxId)
+        return outbox.certified(outboxId)
                 .flatMap(sent -> chain.outcome(sent.batchId()) instanceof Outcome.Final batch
                         ? Optional.of(batch.firstIndex() + 1 + sent.firstEntry())
                         : Optional.empty());

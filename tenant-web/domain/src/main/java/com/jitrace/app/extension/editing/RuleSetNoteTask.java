@@ -17,17 +17,23 @@ public class RuleSetNoteTask implements Chore {
     private final Databases databases;
     private final RuleSetRepository ruleSets;
     private final RuleSetNoteRepository notes;
+    private final PackCursorRepository packCursorRepository;
 
     @Inject
-    RuleSetNoteTask(Databases databases, RuleSetRepository ruleSets, RuleSetNoteRepository notes) {
+    RuleSetNoteTask(
+            Databases databases,
+            RuleSetRepository ruleSets,
+            RuleSetNoteRepository notes,
+            PackCursorRepository packCursorRepository) {
         this.databases = databases;
         this.ruleSets = ruleSets;
         this.notes = notes;
+        this.packCursorRepository = packCursorRepository;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> ruleSets.pending().isPresent() ? 0 : NEVER;
+        return look -> ruleSets.pending().isPresent() ? 0 : NEVER;
     }
 
     @Override
@@ -35,7 +41,7 @@ public class RuleSetNoteTask implements Chore {
         if (databases.readOnly(brand, ruleSets::pending).isEmpty()) {
             return;
         }
-        databases.of(brand, session -> {
+        databases.inTransaction(brand, () -> {
             boolean hasDraft = !ruleSets.lockDraft().content().isEmpty();
             ruleSets.pending().ifPresent(version -> {
                 PackFile file = ruleSets.file(version.number()).orElseThrow().file();
@@ -47,7 +53,7 @@ public class RuleSetNoteTask implements Chore {
                 }
                 notes.leafIndex(version.outboxId()).ifPresent(leafIndex -> {
                     ruleSets.settle(version.number(), RuleSetVersion.VersionState.APPLIED, leafIndex);
-                    new PackCursorRepository(session).follow(file, leafIndex);
+                    packCursorRepository.follow(file, leafIndex);
                 });
             });
             return true;

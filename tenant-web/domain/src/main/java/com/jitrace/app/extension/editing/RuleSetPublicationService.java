@@ -47,10 +47,9 @@ public class RuleSetPublicationService {
 
     /** Empty without a draft. */
     public Optional<Job> startDryRun() {
-        return unitOfWork.inOwnDatabase(session -> ruleSets.draft().content().isEmpty()
+        return unitOfWork.inTransaction(() -> ruleSets.draft().content().isEmpty()
                 ? Optional.empty()
                 : Optional.of(jobs.start(
-                        session,
                         new JobRequest(DRY_RUN, String.valueOf(ruleSets.nextNumber()), CanonicalJson.EMPTY, 1))));
     }
 

@@ -10,7 +10,7 @@ import com.jitrace.app.goods.serial.store.SerialIndex;
 import com.jitrace.app.goods.serial.store.SerialSecret;
 import com.jitrace.app.goods.serial.store.SerialTexts;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,10 +18,7 @@ import jakarta.inject.Inject;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Tells which goods have adopted serials, and opens their commitments. Sessions are on the brand's database. */
 @ApplicationScoped
@@ -48,61 +45,37 @@ public class AdoptedSerials {
     private final SerialIndex index;
     private final SerialTexts texts;
     private final QueryCache cache;
+    private final SerialAdoptionRepository serialAdoptionRepository;
+    private final BatchQueries batchQueries;
 
     @Inject
-    AdoptedSerials(SerialIndex index, SerialTexts texts, QueryCache cache) {
+    AdoptedSerials(
+            SerialIndex index,
+            SerialTexts texts,
+            QueryCache cache,
+            SerialAdoptionRepository serialAdoptionRepository,
+            BatchQueries batchQueries) {
 
         this.index = index;
         this.texts = texts;
         this.cache = cache;
+        this.serialAdoptionRepository = serialAdoptionRepository;
+        this.batchQueries = batchQueries;
     }
 
-    /**
-     * Any adoption of serials like this one, a guessable one if there is one.
-     *
-     * @param gtin "" for those that stand alone
-     */
-    public static Optional<Adoption> weakestOf(Session session, String gtin) {
-        return new SerialAdoptionRepository(session)
-                        .where(Sql.of(
-                                "state = 'SENT' AND ? ORDER BY guessable DESC LIMIT 1",
-                                gtin.isEmpty() ? Sql.of("NOT with_gtin") : Sql.of("with_gtin AND gtin = ?", gtin)))
-                        .stream()
-                        .findFirst();
-    }
-
-    /** The batches that have serials. */
-    public static Set<String> batches(Session session) {
-        return new SerialAdoptionRepository(session)
-                .where(Sql.of("state = 'SENT'")).stream().map(Adoption::ref).collect(Collectors.toSet());
-    }
-
-    /** Those of the products that have serials beside their GTIN. */
-    public static List<String> gtins(Session session) {
-        return new SerialAdoptionRepository(session).gtins();
-    }
-
-    /** The batches of a product whose serials this partner or the brand has brought. */
-    public static List<String> batchesFor(Session session, String party, String product) {
-        return new SerialAdoptionRepository(session)
-                .where(Sql.of("state = 'SENT' AND product_id = ? AND party IN ('', ?)", product, party)).stream()
-                        .map(Adoption::ref)
-                        .toList();
-    }
-
-    public Optional<SerialOpening> open(Session session, IssuedItem item) {
-        return index.adoption(session, item.ref())
-                .flatMap(adoption -> anchorLeaf(session, adoption).map(leaf -> {
+    public Optional<SerialOpening> open(IssuedItem item) {
+        return index.adoption(item.ref())
+                .flatMap(adoption -> anchorLeaf(adoption).map(leaf -> {
                     int block = item.index() / SerialSecret.BLOCK_SERIALS;
                     SerialLeaves leaves = new SerialLeaves(
-                            texts.secret(session, item.brand()).orElseThrow(),
+                            texts.secret(item.brand()).orElseThrow(),
                             adoption,
                             block,
-                            texts.block(session, item.brand(), adoption, block));
+                            texts.block(item.brand(), adoption, block));
                     CommitmentTree tree = trees.get(
                             adoption.anchor(),
                             anchor -> CommitmentTree.read(
-                                    adoption.count(), new SerialAdoptionRepository(session).tree(adoption.ref())));
+                                    adoption.count(), serialAdoptionRepository.tree(adoption.ref())));
                     return new SerialOpening(
                             leaves.serial(item.index()).name(),
                             HexFormat.of().formatHex(leaves.salt(item.index())),
@@ -111,12 +84,10 @@ public class AdoptedSerials {
                 }));
     }
 
-    private Optional<Long> anchorLeaf(Session session, Adoption adoption) {
+    private Optional<Long> anchorLeaf(Adoption adoption) {
         return cache.get(
-                session,
                 CertifiedLot.LEAF,
                 List.of(adoption.anchor()),
-                () -> Optional.ofNullable(session.find(CertifiedLot.class, adoption.anchor()))
-                        .map(CertifiedLot::leafIndex));
+                () -> batchQueries.findLot(adoption.anchor()).map(CertifiedLot::leafIndex));
     }
 }

@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.hibernate.Session;
 
 /** Gives a manufacturer's unprinted items a supplier's labels or marks as their serials. The caller has checked that these are supplied to it. */
 @ApplicationScoped
@@ -38,12 +37,21 @@ public class AdoptingLabels {
     private final UnitOfWork unitOfWork;
     private final AdoptionWriter writer;
     private final SerialTexts texts;
+    private final SerialAdoptionRepository serialAdoptionRepository;
+    private final SerialIndexRepository serialIndexRepository;
 
     @Inject
-    AdoptingLabels(UnitOfWork unitOfWork, AdoptionWriter writer, SerialTexts texts) {
+    AdoptingLabels(
+            UnitOfWork unitOfWork,
+            AdoptionWriter writer,
+            SerialTexts texts,
+            SerialAdoptionRepository serialAdoptionRepository,
+            SerialIndexRepository serialIndexRepository) {
         this.unitOfWork = unitOfWork;
         this.writer = writer;
         this.texts = texts;
+        this.serialAdoptionRepository = serialAdoptionRepository;
+        this.serialIndexRepository = serialIndexRepository;
     }
 
     /** How the marks of a supplier's sheet are adopted. */
@@ -61,11 +69,11 @@ public class AdoptingLabels {
     }
 
     /** Those of these marks that would also name another item of the brand, with or without a GTIN. */
-    public Set<PrintedSerial> taken(Session session, OrganisationId brand, Set<PrintedSerial> marks) {
-        return texts.secret(session, brand)
+    public Set<PrintedSerial> taken(OrganisationId brand, Set<PrintedSerial> marks) {
+        return texts.secret(brand)
                 .map(secret -> {
-                    Set<PrintedSerial> taken = new HashSet<>(new SerialIndexRepository(session).taken(secret, marks));
-                    new SerialIndexRepository(session)
+                    Set<PrintedSerial> taken = new HashSet<>(serialIndexRepository.taken(secret, marks));
+                    serialIndexRepository
                             .find(secret, marks)
                             .forEach(one ->
                                     taken.add(new PrintedSerial("", one.serial().text())));
@@ -80,8 +88,7 @@ public class AdoptingLabels {
     }
 
     /** Under the lock of the brand's quota. After a fault the transaction must be rolled back. */
-    public Optional<FieldFault> adopt(
-            Session session, SignedIn issuer, Product part, String supplier, ForeignLabels labels) {
+    public Optional<FieldFault> adopt(SignedIn issuer, Product part, String supplier, ForeignLabels labels) {
         Adoption adoption = new Adoption(
                 labels.ref(),
                 unitOfWork.newId(),
@@ -98,8 +105,7 @@ public class AdoptingLabels {
                 .toList();
         try {
             writer.write(
-                    session,
-                    texts.secret(session, issuer.organisation()).orElseThrow(),
+                    texts.secret(issuer.organisation()).orElseThrow(),
                     adoption,
                     new AdoptionRights.Right(part, issuer, supplier, false),
                     rows);
@@ -110,22 +116,25 @@ public class AdoptingLabels {
     }
 
     /** These items are no longer found by their labels, which can then be adopted again. Returns those that were still found. */
-    public BitSet forget(Session session, OrganisationId brand, String ref, BitSet items) {
+    public BitSet forget(OrganisationId brand, String ref, BitSet items) {
         BitSet found = new BitSet();
-        new SerialAdoptionRepository(session)
+        serialAdoptionRepository
                 .find(ref)
                 .filter(one -> one.state() == Adoption.Stage.SENT)
                 .ifPresent(adoption -> {
-                    SerialSecret secret = texts.secret(session, brand).orElseThrow();
+                    SerialSecret secret = texts.secret(brand).orElseThrow();
                     List<String> labels = items.stream()
-                            .mapToObj(item ->
-                                    texts.ofItem(session, brand, adoption, item).text())
+                            .mapToObj(
+                                    item -> texts.ofItem(brand, adoption, item).text())
                             .toList();
-                    SerialIndexRepository index = new SerialIndexRepository(session);
-                    index.find(secret, labels.stream().map(adoption::serial).toList()).stream()
+
+                    serialIndexRepository
+                            .find(secret, labels.stream().map(adoption::serial).toList())
+                            .stream()
                             .filter(one -> one.ref().equals(ref))
                             .forEach(one -> found.set(one.index()));
-                    index.delete(ref, labels.stream().map(secret.hasher()).toList());
+                    serialIndexRepository.delete(
+                            ref, labels.stream().map(secret.hasher()).toList());
                 });
         return found;
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.adoption;
 
+import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.store.SerialSecret;
@@ -31,13 +32,26 @@ public class AdoptingSerials {
     private final AdoptionRights rights;
     private final AdoptionWriter writer;
     private final CodeLookup codeLookup;
+    private final AdoptionQueries adoptionQueries;
+    private final SerialPermitRepository serialPermitRepository;
+    private final CodeBatchRepository codeBatchRepository;
 
     @Inject
-    AdoptingSerials(UnitOfWork unitOfWork, AdoptionRights rights, AdoptionWriter writer, CodeLookup codeLookup) {
+    AdoptingSerials(
+            UnitOfWork unitOfWork,
+            AdoptionRights rights,
+            AdoptionWriter writer,
+            CodeLookup codeLookup,
+            AdoptionQueries adoptionQueries,
+            SerialPermitRepository serialPermitRepository,
+            CodeBatchRepository codeBatchRepository) {
         this.unitOfWork = unitOfWork;
         this.rights = rights;
         this.writer = writer;
         this.codeLookup = codeLookup;
+        this.adoptionQueries = adoptionQueries;
+        this.serialPermitRepository = serialPermitRepository;
+        this.codeBatchRepository = codeBatchRepository;
     }
 
     /** @param serials best in the order in which they are packed; a fault counts them from 1 */
@@ -57,11 +71,10 @@ public class AdoptingSerials {
     /** Throws {@link NotAdopted}. */
     SerialList begin(String gtin, SerialForm form) {
         AdoptionRights.Right right = rights.of(gtin);
-        Set<String> batches = Set.copyOf(unitOfWork.readDatabaseOf(
-                right.brand(),
-                session -> session.createQuery("select b.ref from CodeBatch b", String.class)
-                        .list()));
+        Set<String> batches = Set.copyOf(unitOfWork.readDatabaseOf(right.brand(), () -> codeBatchRepository.refs()));
         return new SerialList(
+                adoptionQueries,
+                serialPermitRepository,
                 right,
                 form,
                 code -> batches.contains(code.ref()) && codeLookup.locate(code).isPresent());
@@ -76,13 +89,12 @@ public class AdoptingSerials {
         try {
             List<Long> issues = writer.alone(
                     brand,
-                    session -> drafts.entrySet().stream()
+                    () -> drafts.entrySet().stream()
                             .map(one -> writer.write(
-                                    session,
                                     secret,
                                     one.getKey(),
                                     one.getValue().right,
-                                    one.getValue().requireAllowed(session).rows))
+                                    one.getValue().requireAllowed().rows))
                             .toList());
             return new ListOutcome.Stored(
                     drafts.keySet().stream().map(Adoption::ref).toList(),

@@ -4,7 +4,6 @@ import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.serial.Makers;
 import com.jitrace.app.goods.serial.SerialSpread;
-import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -12,13 +11,11 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Decides for which products the signed-in user may adopt serials: the brand's own, or those that it makes with the brand's permit. */
 @ApplicationScoped
@@ -34,18 +31,22 @@ class AdoptionRights {
         }
 
         /** In a session on the brand's database; throws {@link NotAdopted}. */
-        void require(Session session, SerialForm form, SerialSpread spread, int count) {
+        void require(
+                AdoptionQueries adoptionQueries,
+                SerialPermitRepository serialPermitRepository,
+                SerialForm form,
+                SerialSpread spread,
+                int count) {
             if (form.random() && !mayStateRandom) {
                 throw new NotAdopted(0, "serials.random-by-administrator");
-            } else if (form.random()
-                    && !spread.looksRandom(
-                            new SerialAdoptionRepository(session).count(Sql.of("gtin = ? AND NOT guessable", product.gtin())))) {
+            } else if (form.random() && !spread.looksRandom(adoptionQueries.countUnguessable(product.gtin()))) {
                 throw new NotAdopted(0, AdoptingSerials.NOT_RANDOM, product.name());
             } else if (!partner.isEmpty()) {
-                long left = SerialPermit.of(session, product.gtin())
+                long left = serialPermitRepository
+                                .find(product.gtin())
                                 .map(SerialPermit::partnerSerialsMax)
                                 .orElse(0L)
-                        - usedByPartners(session, product.gtin());
+                        - adoptionQueries.usedByPartners(product.gtin());
                 if (count > left) {
                     throw new NotAdopted(0, "serials.partner-limit", Math.max(0, left));
                 }
@@ -58,6 +59,7 @@ class AdoptionRights {
     private final Catalogue catalogue;
     private final ReadModelQueries readModelQueries;
     private final Accounts accounts;
+    private final SerialPermitRepository serialPermitRepository;
 
     @Inject
     AdoptionRights(
@@ -65,16 +67,14 @@ class AdoptionRights {
             Organisations organisations,
             Catalogue catalogue,
             ReadModelQueries readModelQueries,
-            Accounts accounts) {
+            Accounts accounts,
+            SerialPermitRepository serialPermitRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.catalogue = catalogue;
         this.readModelQueries = readModelQueries;
         this.accounts = accounts;
-    }
-
-    static long usedByPartners(Session session, String gtin) {
-        return new SerialAdoptionRepository(session).count(Sql.of("gtin = ? AND party <> ''", gtin));
+        this.serialPermitRepository = serialPermitRepository;
     }
 
     /** A brand's catalogue takes only GTINs under its own prefixes. Throws {@link NotAdopted}. */
@@ -89,13 +89,14 @@ class AdoptionRights {
     private Optional<Right> of(Party party, Product product) {
         SignedIn who = unitOfWork.user();
         Optional<SerialPermit> permit =
-                unitOfWork.readDatabaseOf(party.tenant(), session -> SerialPermit.of(session, product.gtin()));
+                unitOfWork.readDatabaseOf(party.tenant(), () -> serialPermitRepository.find(product.gtin()));
         boolean random = permit.filter(one -> !one.guessable()).isPresent();
         if (party.tenant().equals(who.organisation())) {
             return Optional.of(new Right(product, who, "", random || who.has(Role.BRAND_ADMIN)))
                     .filter(own -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER));
         }
-        Makers makers = new Makers(unitOfWork.readDatabaseOf(party.tenant(), readModelQueries::authorisations), unitOfWork.now());
+        Makers makers = new Makers(
+                unitOfWork.readDatabaseOf(party.tenant(), readModelQueries::authorisations), unitOfWork.now());
         return permit.filter(one -> makers.makes(party.id(), product.id()))
                 .flatMap(one -> accounts.byId(one.grantedBy()))
                 .map(granter -> new Right(product, granter, party.id(), random));

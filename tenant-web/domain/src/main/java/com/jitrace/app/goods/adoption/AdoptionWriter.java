@@ -9,17 +9,15 @@ import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialRow;
-import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.IndexEntry;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialIndexRepository;
 import com.jitrace.app.goods.serial.store.SerialSecret;
 import com.jitrace.app.goods.serial.store.SerialTexts;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Lot;
 import com.jitrace.chain.merkle.Hash;
@@ -31,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -44,6 +43,10 @@ class AdoptionWriter {
     private final QuotaReservation quota;
     private final IssuingCodes issuing;
     private final Outbox outbox;
+    private final Session session;
+    private final AdoptionQueries adoptionQueries;
+    private final SerialAdoptionRepository serialAdoptionRepository;
+    private final SerialIndexRepository serialIndexRepository;
 
     @Inject
     AdoptionWriter(
@@ -52,20 +55,28 @@ class AdoptionWriter {
             SerialTexts texts,
             QuotaReservation quota,
             IssuingCodes issuing,
-            Outbox outbox) {
+            Outbox outbox,
+            Session session,
+            AdoptionQueries adoptionQueries,
+            SerialAdoptionRepository serialAdoptionRepository,
+            SerialIndexRepository serialIndexRepository) {
         this.unitOfWork = unitOfWork;
         this.refs = refs;
         this.texts = texts;
         this.quota = quota;
         this.issuing = issuing;
         this.outbox = outbox;
+        this.session = session;
+        this.adoptionQueries = adoptionQueries;
+        this.serialAdoptionRepository = serialAdoptionRepository;
+        this.serialIndexRepository = serialIndexRepository;
     }
 
     /** Creates it the first time; call it outside transactions. */
     SerialSecret secret(OrganisationId brand) {
-        Function<Session, Optional<SerialSecret>> read = session -> texts.secret(session, brand);
+        Supplier<Optional<SerialSecret>> read = () -> texts.secret(brand);
         return unitOfWork.readDatabaseOf(brand, read).orElseGet(() -> {
-            unitOfWork.inDatabaseOf(brand, session -> texts.createSecret(session, brand));
+            unitOfWork.inDatabaseOf(brand, () -> texts.createSecret(brand));
             return unitOfWork.readDatabaseOf(brand, read).orElseThrow();
         });
     }
@@ -86,51 +97,48 @@ class AdoptionWriter {
     }
 
     /** One transaction in which no other reserves codes of the brand. */
-    <T> T alone(OrganisationId brand, Function<Session, T> work) {
-        return unitOfWork.inDatabaseOf(brand, session -> {
-            quota.alone(session);
-            return work.apply(session);
+    <T> T alone(OrganisationId brand, Supplier<T> work) {
+        return unitOfWork.inDatabaseOf(brand, () -> {
+            quota.alone();
+            return work.get();
         });
     }
 
     /** @param job that goes on with it, or "" */
-    void reserve(Session session, AdoptionRights.Right right, String ref, int count, String job) {
-        if (quota.reserveWithoutIssue(
-                        session, right.issuer(), ref, right.product().id(), count, job)
+    void reserve(AdoptionRights.Right right, String ref, int count, String job) {
+        if (quota.reserveWithoutIssue(right.issuer(), ref, right.product().id(), count, job)
                 instanceof OrderingCodes.NotOrdered not) {
             throw not.code().equals("order.licence") && !right.partner().isEmpty()
                     ? new NotAdopted(0, "serials.brand-licence")
                     : new NotAdopted(0, not.code(), not.argument());
         }
-        new SerialAdoptionRepository(session).uploaded(ref, count);
+        serialAdoptionRepository.uploaded(ref, count);
     }
 
-    void index(Session session, OrganisationId brand, Adoption adoption, List<IndexEntry> entries) {
-        new SerialIndexRepository(session).add(adoption, entries).ifPresent(twice -> {
-            int row = texts.ofItem(session, brand, adoption, twice.item()).row();
+    void index(OrganisationId brand, Adoption adoption, List<IndexEntry> entries) {
+        serialIndexRepository.add(adoption, entries).ifPresent(twice -> {
+            int row = texts.ofItem(brand, adoption, twice.item()).row();
             throw twice.earlier()
                     .map(item -> new NotAdopted(
                             row,
                             "list.twice",
-                            String.valueOf(
-                                    texts.ofItem(session, brand, adoption, item).row())))
+                            String.valueOf(texts.ofItem(brand, adoption, item).row())))
                     .orElseGet(() -> new NotAdopted(row, AdoptingSerials.TAKEN));
         });
     }
 
-    IssuingCodes.Unissued codes(Session session, OrganisationId brand, String ref) {
-        return issuing.unissued(session, brand, ref).orElseThrow();
+    IssuingCodes.Unissued codes(OrganisationId brand, String ref) {
+        return issuing.unissued(brand, ref).orElseThrow();
     }
 
     /** The anchor goes first and by itself, because only the issue may have to wait for the brand's own key. Returns the issue's submission. */
-    long send(Session session, SignedIn issuer, Adoption adoption, List<Hash> blockRoots, CommitmentTree codes) {
+    long send(SignedIn issuer, Adoption adoption, List<Hash> blockRoots, CommitmentTree codes) {
         CommitmentTree serials = CommitmentTree.of(adoption.count(), blockRoots);
-        String brandParty = session.find(
-                        CertifiedLicence.class,
-                        session.find(CodeBatch.class, adoption.ref()).licenceId())
+        String brandParty = adoptionQueries
+                .findLicence(session.find(CodeBatch.class, adoption.ref()).licenceId())
+                .orElseThrow()
                 .brand();
         outbox.add(
-                session,
                 issuer.organisation(),
                 brandParty,
                 "serials",
@@ -139,47 +147,39 @@ class AdoptionWriter {
                         adoption.anchor(),
                         adoption.productId(),
                         Optional.of(serials.root().hex()))));
-        long issue = issuing.send(session, issuer, adoption.ref(), codes);
-        new SerialAdoptionRepository(session).sent(adoption.ref(), issue, serials.stored());
+        long issue = issuing.send(issuer, adoption.ref(), codes);
+        serialAdoptionRepository.sent(adoption.ref(), issue, serials.stored());
         return issue;
     }
 
-    void giveUp(Session session, CanonicalJson jobParameters) {
-        issuing.givenUp(session, jobParameters);
-        new SerialAdoptionRepository(session).giveUp(Sql.of("ref = ? AND state <> 'SENT'", jobParameters.text("batch")));
+    void giveUp(CanonicalJson jobParameters) {
+        issuing.givenUp(jobParameters);
+        adoptionQueries.giveUpUnsent(jobParameters);
     }
 
     /** The index cannot see that such a mark has an item already, which a second one would hide. */
-    static void refuseAdoptedWithoutLot(
-            Session session, SerialSecret secret, Adoption adoption, List<SerialRow> serials) {
+    void refuseAdoptedWithoutLot(SerialSecret secret, Adoption adoption, List<SerialRow> serials) {
         Map<PrintedSerial, Integer> rows = new HashMap<>();
         serials.forEach(one ->
                 adoption.serial(one.text()).withoutLot().ifPresent(shorter -> rows.putIfAbsent(shorter, one.row())));
-        new SerialIndexRepository(session)
-                .taken(secret, rows.keySet()).stream()
-                        .flatMap(taken -> Stream.ofNullable(rows.get(taken)))
-                        .min(Integer::compare)
-                        .ifPresent(row -> {
-                            throw new NotAdopted(row, AdoptingSerials.TAKEN);
-                        });
+        serialIndexRepository.taken(secret, rows.keySet()).stream()
+                .flatMap(taken -> Stream.ofNullable(rows.get(taken)))
+                .min(Integer::compare)
+                .ifPresent(row -> {
+                    throw new NotAdopted(row, AdoptingSerials.TAKEN);
+                });
     }
 
     /** All writes of a list that fits into one transaction; returns the submission of its batch. */
-    long write(
-            Session session,
-            SerialSecret secret,
-            Adoption adoption,
-            AdoptionRights.Right right,
-            List<SerialRow> serials) {
+    long write(SerialSecret secret, Adoption adoption, AdoptionRights.Right right, List<SerialRow> serials) {
         OrganisationId brand = right.brand();
-        SerialAdoptionRepository rows = new SerialAdoptionRepository(session);
-        refuseAdoptedWithoutLot(session, secret, adoption, serials);
-        rows.add(adoption);
-        reserve(session, right, adoption.ref(), adoption.count(), "");
-        rows.addBlocks(secret, adoption, 0, serials);
+
+        refuseAdoptedWithoutLot(secret, adoption, serials);
+        serialAdoptionRepository.add(adoption);
+        reserve(right, adoption.ref(), adoption.count(), "");
+        serialAdoptionRepository.addBlocks(secret, adoption, 0, serials);
         Function<String, byte[]> hasher = secret.hasher();
         index(
-                session,
                 brand,
                 adoption,
                 IntStream.range(0, adoption.count())
@@ -191,10 +191,6 @@ class AdoptionWriter {
             roots.add(new SerialLeaves(secret, adoption, roots.size(), serials.subList(from, adoption.count())).root());
         }
         return send(
-                session,
-                right.issuer(),
-                adoption,
-                roots,
-                codes(session, brand, adoption.ref()).tree());
+                right.issuer(), adoption, roots, codes(brand, adoption.ref()).tree());
     }
 }

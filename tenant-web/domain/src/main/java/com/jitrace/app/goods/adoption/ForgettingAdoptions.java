@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.outbox.SubmissionRefused;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,9 +17,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Frees the serials of a batch that the chain refused or whose upload broke off, and deletes such lists bit by bit. */
 @ApplicationScoped
@@ -31,12 +28,24 @@ class ForgettingAdoptions implements Subscriber, Chore {
     private final Databases databases;
     private final SerialTexts texts;
     private final Clock clock;
+    private final AdoptionQueries adoptionQueries;
+    private final SerialAdoptionRepository serialAdoptionRepository;
+    private final SerialIndexRepository serialIndexRepository;
 
     @Inject
-    ForgettingAdoptions(Databases databases, SerialTexts texts, Clock clock) {
+    ForgettingAdoptions(
+            Databases databases,
+            SerialTexts texts,
+            Clock clock,
+            AdoptionQueries adoptionQueries,
+            SerialAdoptionRepository serialAdoptionRepository,
+            SerialIndexRepository serialIndexRepository) {
         this.databases = databases;
         this.texts = texts;
         this.clock = clock;
+        this.adoptionQueries = adoptionQueries;
+        this.serialAdoptionRepository = serialAdoptionRepository;
+        this.serialIndexRepository = serialIndexRepository;
     }
 
     @Override
@@ -53,21 +62,14 @@ class ForgettingAdoptions implements Subscriber, Chore {
     public Result handle(OrganisationId brand, StoredEvent event) {
         SubmissionRefused refused = event.as(SubmissionRefused.class);
         if (refused.subject().equals("issue")) {
-            databases.of(
-                    brand, session -> new SerialAdoptionRepository(session).giveUp(Sql.of("outbox_id = ?", refused.submission())));
+            databases.inTransaction(brand, () -> adoptionQueries.giveUpRefused(refused.submission()));
         }
         return Result.DONE;
     }
 
     @Override
     public Schedule schedule(OrganisationId brand) {
-        return (session, look) -> next(session).map(ForgettingAdoptions::dueAt).orElse(NEVER);
-    }
-
-    private static Optional<Adoption> next(Session session) {
-        return new SerialAdoptionRepository(session)
-                .where(Sql.of("state IN ('GIVEN_UP', 'UPLOADING') ORDER BY state, created_at LIMIT 1")).stream()
-                        .findFirst();
+        return look -> adoptionQueries.next().map(ForgettingAdoptions::dueAt).orElse(NEVER);
     }
 
     private static long dueAt(Adoption adoption) {
@@ -76,31 +78,28 @@ class ForgettingAdoptions implements Subscriber, Chore {
 
     @Override
     public void run(OrganisationId brand) {
-        databases.of(brand, session -> {
-            next(session).filter(one -> dueAt(one) <= clock.millis()).ifPresent(one -> deleteSome(session, brand, one));
+        databases.inTransaction(brand, () -> {
+            adoptionQueries.next().filter(one -> dueAt(one) <= clock.millis()).ifPresent(one -> deleteSome(brand, one));
             return true;
         });
     }
 
-    private void deleteSome(Session session, OrganisationId brand, Adoption adoption) {
-        SerialAdoptionRepository rows = new SerialAdoptionRepository(session);
-        rows.giveUp(Sql.of("ref = ?", adoption.ref()));
-        NavigableMap<Integer, List<SerialRow>> blocks = texts.blocks(session, brand, adoption, 0, BLOCKS_PER_RUN_MAX);
+    private void deleteSome(OrganisationId brand, Adoption adoption) {
+
+        AdoptionQueries.giveUp(serialAdoptionRepository, adoption.ref());
+        NavigableMap<Integer, List<SerialRow>> blocks = texts.blocks(brand, adoption, 0, BLOCKS_PER_RUN_MAX);
         if (!blocks.isEmpty()) {
-            new SerialIndexRepository(session)
-                    .delete(
-                            adoption.ref(),
-                            blocks.values().stream()
-                                    .flatMap(List::stream)
-                                    .map(SerialRow::text)
-                                    .map(texts.secret(session, brand)
-                                            .orElseThrow()
-                                            .hasher())
-                                    .toList());
-            rows.deleteBlocks(adoption.ref(), blocks.lastKey());
+            serialIndexRepository.delete(
+                    adoption.ref(),
+                    blocks.values().stream()
+                            .flatMap(List::stream)
+                            .map(SerialRow::text)
+                            .map(texts.secret(brand).orElseThrow().hasher())
+                            .toList());
+            serialAdoptionRepository.deleteBlocks(adoption.ref(), blocks.lastKey());
         }
         if (blocks.size() < BLOCKS_PER_RUN_MAX) {
-            rows.delete(adoption.ref());
+            serialAdoptionRepository.delete(adoption.ref());
         }
     }
 }

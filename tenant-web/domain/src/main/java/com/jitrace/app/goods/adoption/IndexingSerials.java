@@ -3,8 +3,8 @@ package com.jitrace.app.goods.adoption;
 import com.jitrace.app.goods.code.CommitmentTree;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.SerialRow;
-import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.IndexEntry;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialSecret;
 import com.jitrace.app.goods.serial.store.SerialTexts;
 import com.jitrace.app.organisation.job.JobHandler;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.hibernate.Session;
 
 /** The job that adopts a long list. Only its last transaction lets the serials be found; after a restart it skips the parts that are indexed. */
 @ApplicationScoped
@@ -51,12 +50,18 @@ class IndexingSerials implements JobHandler {
     private final Databases databases;
     private final AdoptionWriter writer;
     private final SerialTexts texts;
+    private final SerialAdoptionRepository serialAdoptionRepository;
 
     @Inject
-    IndexingSerials(Databases databases, AdoptionWriter writer, SerialTexts texts) {
+    IndexingSerials(
+            Databases databases,
+            AdoptionWriter writer,
+            SerialTexts texts,
+            SerialAdoptionRepository serialAdoptionRepository) {
         this.databases = databases;
         this.writer = writer;
         this.texts = texts;
+        this.serialAdoptionRepository = serialAdoptionRepository;
     }
 
     @Override
@@ -68,7 +73,7 @@ class IndexingSerials implements JobHandler {
     public JobResult run(JobRun run) throws IOException, InterruptedException {
         String ref = run.parameters().text("batch");
         Adoption adoption = databases
-                .read(run.organisation(), session -> new SerialAdoptionRepository(session).find(ref))
+                .readOnly(run.organisation(), () -> serialAdoptionRepository.find(ref))
                 .orElseThrow();
         try {
             if (adoption.state() == Adoption.Stage.INDEXING) {
@@ -94,8 +99,8 @@ class IndexingSerials implements JobHandler {
                             hasher.apply(serials.get(at).text()), number * SerialSecret.BLOCK_SERIALS + at));
                 }
             });
-            int indexed = databases.read(
-                    run.organisation(), session -> new SerialAdoptionRepository(session).indexedParts(adoption.ref()));
+            int indexed =
+                    databases.readOnly(run.organisation(), () -> serialAdoptionRepository.indexedParts(adoption.ref()));
             for (int part = indexed; part < parts.size(); part++) {
                 indexPart(run, adoption, part, parts.read(part));
                 Phase.INDEX.report(run, adoption, (part + 1L) * adoption.count() / parts.size());
@@ -104,10 +109,10 @@ class IndexingSerials implements JobHandler {
     }
 
     private void indexPart(JobRun run, Adoption adoption, int part, List<IndexEntry> entries) {
-        databases.of(run.organisation(), session -> {
-            run.passPointOfNoReturn(session);
-            writer.index(session, run.organisation(), adoption, entries);
-            new SerialAdoptionRepository(session).indexed(adoption.ref(), part + 1);
+        databases.inTransaction(run.organisation(), () -> {
+            run.passPointOfNoReturn();
+            writer.index(run.organisation(), adoption, entries);
+            serialAdoptionRepository.indexed(adoption.ref(), part + 1);
             return true;
         });
     }
@@ -121,15 +126,15 @@ class IndexingSerials implements JobHandler {
                 Phase.COMMIT_SERIALS,
                 (number, serials) -> roots.add(new SerialLeaves(secret, adoption, number, serials).root()));
         CommitmentTree codes = databases
-                .of(run.organisation(), session -> writer.codes(session, run.organisation(), adoption.ref()))
+                .inTransaction(run.organisation(), () -> writer.codes(run.organisation(), adoption.ref()))
                 .tree(hashed -> Phase.COMMIT_CODES.report(run, adoption, hashed));
         send(run, adoption, roots, codes);
     }
 
     private void send(JobRun run, Adoption adoption, List<Hash> roots, CommitmentTree codes) {
-        databases.of(run.organisation(), session -> {
-            run.passPointOfNoReturn(session);
-            return writer.send(session, run.who(), adoption, roots, codes);
+        databases.inTransaction(run.organisation(), () -> {
+            run.passPointOfNoReturn();
+            return writer.send(run.who(), adoption, roots, codes);
         });
     }
 
@@ -138,9 +143,9 @@ class IndexingSerials implements JobHandler {
             int first = next;
             phase.report(run, adoption, (long) first * SerialSecret.BLOCK_SERIALS);
             for (Map.Entry<Integer, List<SerialRow>> block : databases
-                    .read(
+                    .readOnly(
                             run.organisation(),
-                            session -> texts.blocks(session, run.organisation(), adoption, first, BLOCKS_PER_QUERY_MAX))
+                            () -> texts.blocks(run.organisation(), adoption, first, BLOCKS_PER_QUERY_MAX))
                     .entrySet()) {
                 work.take(block.getKey(), block.getValue());
             }
@@ -148,7 +153,7 @@ class IndexingSerials implements JobHandler {
     }
 
     @Override
-    public void givenUp(Session session, CanonicalJson parameters) {
-        writer.giveUp(session, parameters);
+    public void givenUp(CanonicalJson parameters) {
+        writer.giveUp(parameters);
     }
 }

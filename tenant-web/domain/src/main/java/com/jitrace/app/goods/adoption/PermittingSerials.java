@@ -11,6 +11,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.hibernate.Session;
 
 /** Lets a brand say which products get their serials from a line or a maker. */
 @ApplicationScoped
@@ -21,20 +22,31 @@ public class PermittingSerials {
 
     private final UnitOfWork unitOfWork;
     private final Catalogue catalogue;
+    private final Session session;
+    private final AdoptionQueries adoptionQueries;
+    private final SerialPermitRepository serialPermitRepository;
 
     @Inject
-    PermittingSerials(UnitOfWork unitOfWork, Catalogue catalogue) {
+    PermittingSerials(
+            UnitOfWork unitOfWork,
+            Catalogue catalogue,
+            Session session,
+            AdoptionQueries adoptionQueries,
+            SerialPermitRepository serialPermitRepository) {
         this.unitOfWork = unitOfWork;
         this.catalogue = catalogue;
+        this.session = session;
+        this.adoptionQueries = adoptionQueries;
+        this.serialPermitRepository = serialPermitRepository;
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<PermittedProduct> all() {
-        return unitOfWork.inOwnDatabase(SerialPermit::all).stream()
+        return unitOfWork.inTransaction(serialPermitRepository::all).stream()
                 .map(permit -> new PermittedProduct(
                         permit,
                         product(permit.gtin()).map(Product::name).orElse(""),
-                        unitOfWork.inOwnDatabase(session -> AdoptionRights.usedByPartners(session, permit.gtin()))))
+                        unitOfWork.inTransaction(() -> adoptionQueries.usedByPartners(permit.gtin()))))
                 .toList();
     }
 
@@ -58,7 +70,7 @@ public class PermittingSerials {
 
     private boolean change(String gtin, Function<String, Sql> statement) {
         return product(gtin)
-                .map(product -> unitOfWork.inOwnDatabase(session -> {
+                .map(product -> unitOfWork.inTransaction(() -> {
                     statement.apply(product.gtin()).execute(session);
                     return true;
                 }))

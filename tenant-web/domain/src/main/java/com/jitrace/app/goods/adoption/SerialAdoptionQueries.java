@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.adoption;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.organisation.account.Allowed;
@@ -26,14 +26,22 @@ public class SerialAdoptionQueries {
     public record ListedAdoption(Adoption adoption, String product, boolean certified) {}
 
     private final UnitOfWork unitOfWork;
-    private final Catalogue catalogue;
+
     private final ReadModelQueries readModelQueries;
+    private final ProductRepository productRepository;
+    private final SerialAdoptionRepository serialAdoptionRepository;
 
     @Inject
-    SerialAdoptionQueries(UnitOfWork unitOfWork, Catalogue catalogue, ReadModelQueries readModelQueries) {
+    SerialAdoptionQueries(
+            UnitOfWork unitOfWork,
+            ReadModelQueries readModelQueries,
+            ProductRepository productRepository,
+            SerialAdoptionRepository serialAdoptionRepository) {
         this.unitOfWork = unitOfWork;
-        this.catalogue = catalogue;
+
         this.readModelQueries = readModelQueries;
+        this.productRepository = productRepository;
+        this.serialAdoptionRepository = serialAdoptionRepository;
     }
 
     /** Newest first. */
@@ -44,27 +52,26 @@ public class SerialAdoptionQueries {
 
     public ListRows<ListedAdoption> page(ListQuery query) {
         return unitOfWork
-                .inOwnDatabase(session -> new SerialAdoptionRepository(session).listed(query))
+                .inTransaction(() -> serialAdoptionRepository.listed(query))
                 .load(refs -> where(SqlList.inOrder("ref", refs)));
     }
 
     private List<ListedAdoption> where(Sql condition) {
-        return unitOfWork.inOwnDatabase(session -> new SerialAdoptionRepository(session)
-                .where(condition).stream()
-                        .map(one -> new ListedAdoption(
-                                one,
-                                catalogue
-                                        .find(session, one.productId())
-                                        .map(Product::name)
-                                        .orElse(""),
-                                readModelQueries.batch(session, one.ref()).isPresent()))
-                        .toList());
+        return unitOfWork.inTransaction(() -> serialAdoptionRepository.where(condition).stream()
+                .map(one -> new ListedAdoption(
+                        one,
+                        productRepository
+                                .find(one.productId())
+                                .map(Product::name)
+                                .orElse(""),
+                        readModelQueries.batch(one.ref()).isPresent()))
+                .toList());
     }
 
     /** Whether the items of this batch have adopted serials. */
     public boolean has(String ref) {
         return unitOfWork
-                .inOwnDatabase(session -> new SerialAdoptionRepository(session).find(Sql.ascii(ref)))
+                .inTransaction(() -> serialAdoptionRepository.find(Sql.ascii(ref)))
                 .isPresent();
     }
 }

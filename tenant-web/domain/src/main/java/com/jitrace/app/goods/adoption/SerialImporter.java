@@ -54,12 +54,18 @@ public class SerialImporter implements Importer {
     private final UnitOfWork unitOfWork;
     private final AdoptingSerials adopting;
     private final SerialTexts texts;
+    private final SerialIndexRepository serialIndexRepository;
 
     @Inject
-    SerialImporter(UnitOfWork unitOfWork, AdoptingSerials adopting, SerialTexts texts) {
+    SerialImporter(
+            UnitOfWork unitOfWork,
+            AdoptingSerials adopting,
+            SerialTexts texts,
+            SerialIndexRepository serialIndexRepository) {
         this.unitOfWork = unitOfWork;
         this.adopting = adopting;
         this.texts = texts;
+        this.serialIndexRepository = serialIndexRepository;
     }
 
     /** @param gtin for rows that name none, or "" */
@@ -154,8 +160,8 @@ public class SerialImporter implements Importer {
         unitOfWork
                 .readDatabaseOf(
                         brand,
-                        session -> texts.secret(session, brand)
-                                .map(secret -> new SerialIndexRepository(session).taken(secret, serials.keySet()))
+                        () -> texts.secret(brand)
+                                .map(secret -> serialIndexRepository.taken(secret, serials.keySet()))
                                 .orElse(Set.of()))
                 .stream()
                 .flatMap(taken -> Stream.ofNullable(serials.get(taken)))

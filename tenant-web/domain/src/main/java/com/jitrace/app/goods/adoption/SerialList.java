@@ -9,7 +9,6 @@ import com.jitrace.app.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.hibernate.Session;
 
 /** The serials of one product while they are read. Refusals are thrown as {@link NotAdopted}. */
 final class SerialList {
@@ -21,9 +20,18 @@ final class SerialList {
 
     private final SerialSpread spread = new SerialSpread();
     private final Predicate<Code> isIssued;
+    private final AdoptionQueries adoptionQueries;
+    private final SerialPermitRepository serialPermitRepository;
     private int count;
 
-    SerialList(AdoptionRights.Right right, SerialForm form, Predicate<Code> isIssued) {
+    SerialList(
+            AdoptionQueries adoptionQueries,
+            SerialPermitRepository serialPermitRepository,
+            AdoptionRights.Right right,
+            SerialForm form,
+            Predicate<Code> isIssued) {
+        this.adoptionQueries = adoptionQueries;
+        this.serialPermitRepository = serialPermitRepository;
         this.right = right;
         this.form = form;
         this.isIssued = isIssued;
@@ -46,11 +54,11 @@ final class SerialList {
     }
 
     /** In a session on the brand's database. */
-    SerialList requireAllowed(Session session) {
+    SerialList requireAllowed() {
         if (count == 0) {
             throw new NotAdopted(0, "table.empty");
         }
-        right.require(session, form, spread, count);
+        right.require(adoptionQueries, serialPermitRepository, form, spread, count);
         return this;
     }
 }

@@ -8,7 +8,6 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.Jobs;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -17,7 +16,6 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
-import org.hibernate.Session;
 
 /** Takes a list of serials that is too long for a table: stores it encrypted while it arrives, and starts the job that adopts it. */
 @ApplicationScoped
@@ -32,14 +30,25 @@ public class UploadingSerials {
     private final AdoptionWriter writer;
     private final Quota quota;
     private final Jobs jobs;
+    private final AdoptionQueries adoptionQueries;
+    private final SerialAdoptionRepository serialAdoptionRepository;
 
     @Inject
-    UploadingSerials(UnitOfWork unitOfWork, AdoptingSerials adopting, AdoptionWriter writer, Quota quota, Jobs jobs) {
+    UploadingSerials(
+            UnitOfWork unitOfWork,
+            AdoptingSerials adopting,
+            AdoptionWriter writer,
+            Quota quota,
+            Jobs jobs,
+            AdoptionQueries adoptionQueries,
+            SerialAdoptionRepository serialAdoptionRepository) {
         this.unitOfWork = unitOfWork;
         this.adopting = adopting;
         this.writer = writer;
         this.quota = quota;
         this.jobs = jobs;
+        this.adoptionQueries = adoptionQueries;
+        this.serialAdoptionRepository = serialAdoptionRepository;
     }
 
     /**
@@ -62,9 +71,9 @@ public class UploadingSerials {
     private ListOutcome upload(SerialList list, Adoption adoption, boolean asWritten, InputStream file)
             throws IOException {
         SerialSecret secret = writer.secret(list.right.brand());
-        long licensed = unitOfWork.inOwnDatabase(session -> {
-            new SerialAdoptionRepository(session).add(adoption);
-            return quota.left(session);
+        long licensed = unitOfWork.inTransaction(() -> {
+            serialAdoptionRepository.add(adoption);
+            return quota.left();
         });
         try {
             new SerialLines(asWritten, (text, line) -> {
@@ -79,33 +88,29 @@ public class UploadingSerials {
                     })
                     .read(file);
             store(secret, adoption, list);
-            return writer.alone(
-                    list.right.brand(), session -> start(session, adoption.ref(), list.requireAllowed(session)));
+            return writer.alone(list.right.brand(), () -> start(adoption.ref(), list.requireAllowed()));
         } catch (NotAdopted e) {
-            unitOfWork.inOwnDatabase(session -> new SerialAdoptionRepository(session).giveUp(Sql.of("ref = ?", adoption.ref())));
+            unitOfWork.inTransaction(() -> adoptionQueries.giveUp(adoption.ref()));
             return e.outcome();
         }
     }
 
     private void store(SerialSecret secret, Adoption adoption, SerialList list) {
-        unitOfWork.inOwnDatabase(session -> {
-            SerialAdoptionRepository rows = new SerialAdoptionRepository(session);
-            if (rows.where(Sql.of("ref = ? AND state = 'UPLOADING'", adoption.ref()))
-                    .isEmpty()) {
+        unitOfWork.inTransaction(() -> {
+            if (AdoptionQueries.giveUpUpload(serialAdoptionRepository, adoption.ref())) {
                 throw new NotAdopted(0, "serials.too-slow");
             }
-            rows.addBlocks(secret, adoption, list.count() - list.rows.size(), list.rows);
+            serialAdoptionRepository.addBlocks(secret, adoption, list.count() - list.rows.size(), list.rows);
             return true;
         });
         list.rows.clear();
     }
 
-    private ListOutcome start(Session session, String ref, SerialList list) {
+    private ListOutcome start(String ref, SerialList list) {
         String job = jobs.start(
-                        session,
                         new JobRequest(IndexingSerials.KIND, ref, CanonicalJson.EMPTY.with("batch", ref), list.count()))
                 .id();
-        writer.reserve(session, list.right, ref, list.count(), job);
+        writer.reserve(list.right, ref, list.count(), job);
         return new ListOutcome.Stored(List.of(ref, job), list.count(), 0, List.of());
     }
 }

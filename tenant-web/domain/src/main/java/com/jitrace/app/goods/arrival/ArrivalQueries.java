@@ -4,6 +4,8 @@ import com.jitrace.app.geo.Areas;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.StockQueries;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -23,7 +25,8 @@ import org.hibernate.Session;
  * @param silent the ids of the silent partners, for {@code IN (?)}
  * @param confirmed the same for the receivers of deliveries that the brand has confirmed
  */
-public record ArrivalQueries(String table, long now, Sql silent, Sql confirmed) {
+public record ArrivalQueries(
+        StockQueries stockQueries, Session session, String table, long now, Sql silent, Sql confirmed) {
     /** The one table that {@linkplain #prepared prepared} conditions read. */
     public static final String CONFIRMATIONS = "delivery_confirmation";
 
@@ -36,15 +39,17 @@ public record ArrivalQueries(String table, long now, Sql silent, Sql confirmed) 
 
     private record Territory(String toParty, String regions) {}
 
-    public ArrivalQueries(String table, long now) {
-        this(table, now, SILENT, CONFIRMED);
+    public ArrivalQueries(StockQueries stockQueries, Session session, String table, long now) {
+        this(stockQueries, session, table, now, SILENT, CONFIRMED);
     }
 
     /** The same with the partners read beforehand, which is faster in a query over all goods. Its conditions stay equal until more goods are due. */
-    public ArrivalQueries prepared(Session session) {
+    public ArrivalQueries prepared() {
         return new ArrivalQueries(
+                stockQueries,
+                session,
                 table,
-                StockQueries.lastDue(session, now),
+                stockQueries.lastDue(now),
                 ids(session, Sql.of("? AND p.party_id IN (?)", silent, StockQueries.addressees())),
                 ids(session, confirmed));
     }
@@ -57,11 +62,6 @@ public record ArrivalQueries(String table, long now, Sql silent, Sql confirmed) 
 
     public static Set<String> silentPartners(Session session) {
         return Set.copyOf(SILENT.texts(session));
-    }
-
-    /** The same without reading all partners, of which a brand may have thousands. */
-    public static Set<String> silentAmong(Session session, Collection<String> parties) {
-        return Set.copyOf(Sql.of("? AND p.party_id IN (?)", SILENT, parties).texts(session));
     }
 
     /** A confirmation ends when more items join its row, because it says nothing about those. */
@@ -81,10 +81,11 @@ public record ArrivalQueries(String table, long now, Sql silent, Sql confirmed) 
     }
 
     /** Where the goods count: delivered ones in their receiver's only region or country, or nowhere if it has several countries. */
-    public Sql place(Session session) {
+    public Sql place() {
 
         Map<String, List<String>> receivers = destinations(
-                        session, Sql.of("? WHERE to_party IN (?)", StockQueries.territories(), StockQueries.addressees()))
+                        session,
+                        Sql.of("? WHERE to_party IN (?)", StockQueries.territories(), StockQueries.addressees()))
                 .entrySet()
                 .stream()
                 .filter(partner -> !partner.getValue().isEmpty())
@@ -98,11 +99,6 @@ public record ArrivalQueries(String table, long now, Sql silent, Sql confirmed) 
                 "IF(?, CONVERT(CASE ? ELSE '' END USING ascii), " + table + ".place)",
                 isDelivered(),
                 Sql.joined(" ", destinations));
-    }
-
-    /** The only region or country of each partner's territory; "" if it has several countries. */
-    public static Map<String, String> destinations(Session session) {
-        return destinations(session, StockQueries.territories());
     }
 
     private static Map<String, String> destinations(Session session, Sql territories) {
@@ -119,5 +115,32 @@ public record ArrivalQueries(String table, long now, Sql silent, Sql confirmed) 
                 .filter(outer -> !outer.equals("*") && areas.stream().allMatch(inner -> Areas.contains(outer, inner)))
                 .findFirst()
                 .orElse("");
+    }
+
+    /** Holds what each {@link ArrivalQueries} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final StockQueries stockQueries;
+        private final Session session;
+
+        @Inject
+        Factory(StockQueries stockQueries, Session session) {
+            this.stockQueries = stockQueries;
+            this.session = session;
+        }
+
+        public ArrivalQueries create(String table, long now) {
+            return new ArrivalQueries(stockQueries, session, table, now);
+        }
+
+        /** The same without reading all partners, of which a brand may have thousands. */
+        public Set<String> silentAmong(Collection<String> parties) {
+            return Set.copyOf(Sql.of("? AND p.party_id IN (?)", SILENT, parties).texts(session));
+        }
+
+        /** The only region or country of each partner's territory; "" if it has several countries. */
+        public Map<String, String> destinations() {
+            return ArrivalQueries.destinations(session, StockQueries.territories());
+        }
     }
 }

@@ -12,6 +12,7 @@ import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
+import org.hibernate.Session;
 
 /** Lets a brand say what it knows of deliveries. Nothing reaches the chain, because nobody may sign a receipt for a partner. */
 @ApplicationScoped
@@ -20,12 +21,21 @@ public class ConfirmingDeliveries {
     private final UnitOfWork unitOfWork;
     private final Events events;
     private final SecurityLog log;
+    private final Session session;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
-    ConfirmingDeliveries(UnitOfWork unitOfWork, Events events, SecurityLog log) {
+    ConfirmingDeliveries(
+            UnitOfWork unitOfWork,
+            Events events,
+            SecurityLog log,
+            Session session,
+            PartnershipRepository partnershipRepository) {
         this.unitOfWork = unitOfWork;
         this.events = events;
         this.log = log;
+        this.session = session;
+        this.partnershipRepository = partnershipRepository;
     }
 
     /**
@@ -35,34 +45,30 @@ public class ConfirmingDeliveries {
      */
     public Optional<Long> confirm(String party, String batch) {
         Sql goods = StockQueries.onTheWayTo(party, batch);
-        return unitOfWork.inOwnDatabase(session -> new PartnershipRepository(session)
-                .name(party)
-                .map(name -> {
-                    long items = Sql.of("SELECT SUM(items) FROM (?) g", goods).number(session);
-                    if (items > 0) {
-                        Sql.of(
-                                        "REPLACE INTO delivery_confirmation (ref, custodian, addressee, place, items, confirmed_at) SELECT g.*, ? FROM (?) g",
-                                        unitOfWork.now(),
-                                        goods)
-                                .execute(session);
-                        events.publish(session, new DeliveriesConfirmed(unitOfWork.newId(), party));
-                        log.record(
-                                session, unitOfWork.user(), SecurityEvent.Kind.DELIVERY_CONFIRMED, name + ": " + items);
-                    }
-                    return items;
-                }));
+        return unitOfWork.inTransaction(() -> partnershipRepository.name(party).map(name -> {
+            long items = Sql.of("SELECT SUM(items) FROM (?) g", goods).number(session);
+            if (items > 0) {
+                Sql.of(
+                                "REPLACE INTO delivery_confirmation (ref, custodian, addressee, place, items, confirmed_at) SELECT g.*, ? FROM (?) g",
+                                unitOfWork.now(),
+                                goods)
+                        .execute(session);
+                events.publish(new DeliveriesConfirmed(unitOfWork.newId(), party));
+                log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.DELIVERY_CONFIRMED, name + ": " + items);
+            }
+            return items;
+        }));
     }
 
     /** Says that a partner has stopped recording receipts, or takes that back; false if it is no partner. */
     @Allowed(Role.BRAND_ADMIN)
     public boolean setSilent(String party, boolean silent) {
-        return unitOfWork.inOwnDatabase(session -> {
-            PartnershipRepository partners = new PartnershipRepository(session);
-            if (partners.name(party).isEmpty()) {
+        return unitOfWork.inTransaction(() -> {
+            if (partnershipRepository.name(party).isEmpty()) {
                 return false;
             }
-            partners.setSilent(party, silent);
-            events.publish(session, new DeliveriesConfirmed(unitOfWork.newId(), party));
+            partnershipRepository.setSilent(party, silent);
+            events.publish(new DeliveriesConfirmed(unitOfWork.newId(), party));
             return true;
         });
     }

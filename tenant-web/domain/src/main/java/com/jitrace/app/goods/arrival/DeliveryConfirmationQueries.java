@@ -14,10 +14,12 @@ public class DeliveryConfirmationQueries {
     private static final QueryCache.Query<Long> LAST = new QueryCache.Query<>(ArrivalQueries.CONFIRMATIONS);
 
     private final QueryCache cache;
+    private final Session session;
 
     @Inject
-    DeliveryConfirmationQueries(QueryCache cache) {
+    DeliveryConfirmationQueries(QueryCache cache, Session session) {
         this.cache = cache;
+        this.session = session;
     }
 
     /** The condition that it has confirmed any goods of this batch. */
@@ -26,9 +28,8 @@ public class DeliveryConfirmationQueries {
     }
 
     /** When it last confirmed goods of a batch that are on this way, in milliseconds since 1970; 0 if never. */
-    public long confirmedAt(Session session, String ref, ItemState.Custody way) {
+    public long confirmedAt(String ref, ItemState.Custody way) {
         return cache.get(
-                session,
                 LAST,
                 List.of(ref, way),
                 () -> Sql.of(

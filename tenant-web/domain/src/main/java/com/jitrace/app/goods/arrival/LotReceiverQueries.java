@@ -35,43 +35,54 @@ public class LotReceiverQueries {
 
     private final UnitOfWork unitOfWork;
     private final LotRepository lotRepository;
+    private final Session session;
+    private final DespatchRepository despatchRepository;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
-    LotReceiverQueries(UnitOfWork unitOfWork, LotRepository lotRepository) {
+    LotReceiverQueries(
+            UnitOfWork unitOfWork,
+            LotRepository lotRepository,
+            Session session,
+            DespatchRepository despatchRepository,
+            PartnershipRepository partnershipRepository) {
         this.lotRepository = lotRepository;
         this.unitOfWork = unitOfWork;
+        this.session = session;
+        this.despatchRepository = despatchRepository;
+        this.partnershipRepository = partnershipRepository;
     }
 
     /** The shipments of the lot with this id, or of all with this label; the largest first. */
     public List<LotShipment> of(String lot) {
-        return unitOfWork.inOwnDatabase(session -> Sql.of(
+        return unitOfWork.inTransaction(() -> Sql.of(
                         "? ORDER BY items DESC, shipped_at LIMIT ?",
-                        StockQueries.shipmentsOfLots(ids(session, lot)),
+                        StockQueries.shipmentsOfLots(ids(lot)),
                         SHIPMENTS_MAX)
                 .list(session, Row.class)
                 .stream()
-                .map(row -> shipment(session, row))
+                .map(row -> shipment(row))
                 .toList());
     }
 
     /** The label of the lot with this id. */
     public Optional<String> label(String id) {
-        return unitOfWork.inOwnDatabase(session -> lotRepository.label(session, Sql.ascii(id)));
+        return unitOfWork.inTransaction(() -> lotRepository.label(Sql.ascii(id)));
     }
 
-    private List<String> ids(Session session, String lot) {
+    private List<String> ids(String lot) {
         return Stream.concat(
                         Stream.of(Sql.ascii(lot)),
-                        lotRepository.labelled(session, lot).stream().map(ProductionLot::id))
+                        lotRepository.labelled(lot).stream().map(ProductionLot::id))
                 .filter(id -> !id.isEmpty())
                 .toList();
     }
 
-    private LotShipment shipment(Session session, Row row) {
-        Optional<DespatchAdvice> numbers = new DespatchRepository(session).adviceOf(row.entry());
+    private LotShipment shipment(Row row) {
+        Optional<DespatchAdvice> numbers = despatchRepository.adviceOf(row.entry());
         return new LotShipment(
                 row.toParty(),
-                new PartnershipRepository(session)
+                partnershipRepository
                         .name(row.toParty())
                         .orElse(unitOfWork.user().organisationName()),
                 row.shippedAt(),

@@ -9,6 +9,7 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import org.hibernate.Session;
 
 /** Keeps the products of an applicant, which has no database yet. The caller has checked its right to the application. */
 @ApplicationScoped
@@ -18,15 +19,20 @@ public class ApplicantProductRepository {
 
     private final Databases databases;
     private final Clock clock;
+    private final Session session;
+    private final ProductDraftRepository productDraftRepository;
 
     @Inject
-    ApplicantProductRepository(Databases databases, Clock clock) {
+    ApplicantProductRepository(
+            Databases databases, Clock clock, Session session, ProductDraftRepository productDraftRepository) {
         this.databases = databases;
         this.clock = clock;
+        this.session = session;
+        this.productDraftRepository = productDraftRepository;
     }
 
     public List<ProductWords> of(String application) {
-        return databases.control(session -> Sql.of(
+        return databases.inControlTransaction(() -> Sql.of(
                         "SELECT * FROM applicant_product WHERE application_id = ? ORDER BY name, gtin", application)
                 .list(session, ProductWords.class));
     }
@@ -42,7 +48,7 @@ public class ApplicantProductRepository {
         }
         String gtin = Gtin.read(words.gtin()).orElseThrow().value();
         ProductData sheet = words.sheet();
-        return databases.control(session -> {
+        return databases.inControlTransaction(() -> {
             if (Sql.of(
                                     "SELECT COUNT(*) FROM applicant_product WHERE application_id = ? AND gtin <> ? FOR UPDATE",
                                     application,
@@ -60,7 +66,7 @@ public class ApplicantProductRepository {
     }
 
     public void remove(String application, String gtin) {
-        databases.control(session -> {
+        databases.inControlTransaction(() -> {
             Sql.of("DELETE FROM applicant_product WHERE application_id = ? AND gtin = ?", application, Sql.ascii(gtin))
                     .execute(session);
             return true;
@@ -70,8 +76,8 @@ public class ApplicantProductRepository {
     /** Makes them drafts of the admitted brand; repeatable. */
     public void handOver(String application, OrganisationId brand) {
         for (ProductWords words : of(application)) {
-            databases.of(brand, session -> {
-                ProductDrafts.keep(session, new Gtin(words.gtin()), words.sheet(), clock.millis());
+            databases.inTransaction(brand, () -> {
+                productDraftRepository.store(new Gtin(words.gtin()), words.sheet(), clock.millis());
                 return true;
             });
             remove(application, words.gtin());

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.goods.media.MediaCleanupRepository;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.goods.media.kind.Kind;
 import com.jitrace.app.organisation.account.Allowed;
@@ -9,8 +10,8 @@ import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Creates and changes a brand's products, one by one or from a catalogue file. A file is taken completely or not at all. */
 @ApplicationScoped
@@ -57,6 +57,11 @@ public class DescribingProducts {
     private final Organisations organisations;
     private final ProductChecks checks;
     private final FetchingPictures fetching;
+    private final ProductDraftRepository productDraftRepository;
+    private final ProductRepository productRepository;
+    private final ProductVersionRepository productVersionRepository;
+    private final MediaCleanupRepository mediaCleanupRepository;
+    private final SuspensionQueries suspensionQueries;
 
     @Inject
     DescribingProducts(
@@ -65,20 +70,30 @@ public class DescribingProducts {
             ProductFiles files,
             Organisations organisations,
             ProductChecks checks,
-            FetchingPictures fetching) {
+            FetchingPictures fetching,
+            ProductDraftRepository productDraftRepository,
+            ProductRepository productRepository,
+            ProductVersionRepository productVersionRepository,
+            MediaCleanupRepository mediaCleanupRepository,
+            SuspensionQueries suspensionQueries) {
         this.fetching = fetching;
         this.unitOfWork = unitOfWork;
         this.versions = versions;
         this.files = files;
         this.organisations = organisations;
         this.checks = checks;
+        this.productDraftRepository = productDraftRepository;
+        this.productRepository = productRepository;
+        this.productVersionRepository = productVersionRepository;
+        this.mediaCleanupRepository = mediaCleanupRepository;
+        this.suspensionQueries = suspensionQueries;
     }
 
     /** The published data of the signed-in brand's product with this GTIN. */
     public Optional<ProductData> published(String gtin) {
         return Gtin.read(gtin)
-                .flatMap(read -> unitOfWork.inOwnDatabase(
-                        session -> Versions.product(session, read).map(Product::sheet)));
+                .flatMap(read -> unitOfWork.inTransaction(
+                        () -> productRepository.findByGtin(read).map(Product::sheet)));
     }
 
     /** Stores a catalogue that comes with the product, such as the demo's. Uploaded ones go through {@link CatalogueImporter}. */
@@ -97,20 +112,21 @@ public class DescribingProducts {
     ListOutcome store(List<CatalogueFile.Row> rows, ImportRun run) {
         SignedIn who = unitOfWork.user();
         String party = organisations.brandParty(who.organisation());
-        return unitOfWork.inOwnDatabase(session -> run.whole(session, () -> {
-            if (addsWhileSuspended(session, rows.stream().map(CatalogueFile.Row::gtin))) {
+        return unitOfWork.inTransaction(() -> run.whole(() -> {
+            if (addsWhileSuspended(rows.stream().map(CatalogueFile.Row::gtin))) {
                 return new ListOutcome.NotStored(SUSPENDED.problems());
             }
             List<Versions.Change> changes = new ArrayList<>();
             int changed = 0;
             for (CatalogueFile.Row row : rows) {
-                ProductData sheet = Versions.product(session, row.gtin())
+                ProductData sheet = productRepository
+                        .findByGtin(row.gtin())
                         .map(known -> row.sheet().withTheRestOf(known.sheet()))
                         .orElse(row.sheet());
-                Optional<Versions.Change> change = versions.next(session, row.gtin(), sheet);
+                Optional<Versions.Change> change = versions.next(row.gtin(), sheet);
                 change.ifPresent(changes::add);
-                boolean newSku = !row.sku().isEmpty() && setSku(session, row.gtin(), row.sku());
-                boolean newUnit = !row.unit().isEmpty() && setUnit(session, row.gtin(), row.unit());
+                boolean newSku = !row.sku().isEmpty() && setSku(row.gtin(), row.sku());
+                boolean newUnit = !row.unit().isEmpty() && setUnit(row.gtin(), row.unit());
                 changed += change.isPresent()
                                 || newSku
                                 || newUnit
@@ -118,25 +134,23 @@ public class DescribingProducts {
                         ? 1
                         : 0;
             }
-            fetching.start(session, rows);
+            fetching.start(rows);
             return new ListOutcome.Stored(
-                    List.of(),
-                    0,
-                    changed,
-                    changes.isEmpty() ? List.of() : List.of(versions.send(session, who, party, changes)));
+                    List.of(), 0, changed, changes.isEmpty() ? List.of() : List.of(versions.send(who, party, changes)));
         }));
     }
 
     /** Gives a stored product its SKU, of up to {@link Product#SKU_CHARACTERS_MAX} characters; "" removes it. False if nothing changes. */
     public boolean setSku(String gtin, String sku) {
         return Gtin.read(gtin)
-                .map(read -> unitOfWork.inOwnDatabase(session -> setSku(session, read, sku.strip())))
+                .map(read -> unitOfWork.inTransaction(() -> setSku(read, sku.strip())))
                 .orElse(false);
     }
 
-    private static boolean setSku(Session session, Gtin gtin, String sku) {
-        Optional<Product> changed =
-                Versions.product(session, gtin).filter(product -> !product.sku().equals(sku));
+    private boolean setSku(Gtin gtin, String sku) {
+        Optional<Product> changed = productRepository
+                .findByGtin(gtin)
+                .filter(product -> !product.sku().equals(sku));
         changed.ifPresent(product -> product.setSku(sku));
         return changed.isPresent();
     }
@@ -144,12 +158,13 @@ public class DescribingProducts {
     /** Gives a stored product a unit that has no {@linkplain Product#unitFault fault}; "" removes it. False if nothing changes. */
     public boolean setUnit(String gtin, String unit) {
         return Gtin.read(gtin)
-                .map(read -> unitOfWork.inOwnDatabase(session -> setUnit(session, read, unit)))
+                .map(read -> unitOfWork.inTransaction(() -> setUnit(read, unit)))
                 .orElse(false);
     }
 
-    private static boolean setUnit(Session session, Gtin gtin, String unit) {
-        Optional<Product> changed = Versions.product(session, gtin)
+    private boolean setUnit(Gtin gtin, String unit) {
+        Optional<Product> changed = productRepository
+                .findByGtin(gtin)
                 .filter(product -> !product.unit().equals(unit));
         changed.ifPresent(product -> product.setUnit(unit));
         return changed.isPresent();
@@ -167,24 +182,21 @@ public class DescribingProducts {
         return checked(
                 form,
                 translations,
-                (session, gtin, sheet) -> send(
-                        session,
-                        who,
-                        party,
-                        versions.next(session, gtin, sheet).stream().toList()));
+                (gtin, sheet) ->
+                        send(who, party, versions.next(gtin, sheet).stream().toList()));
     }
 
     /** Checks the same data and keeps them as the {@linkplain ProductDrafts draft} for their GTIN; readers see nothing of it. */
     public Import keepAsDraft(ProductForm form, Map<String, Translation> translations) {
-        return checked(form, translations, (session, gtin, sheet) -> {
-            ProductDrafts.keep(session, gtin, sheet, unitOfWork.now());
+        return checked(form, translations, (gtin, sheet) -> {
+            productDraftRepository.store(gtin, sheet, unitOfWork.now());
             return new Described(0, 0);
         });
     }
 
     /** What becomes of a sheet that is in order. */
     private interface SheetUse {
-        Described of(Session session, Gtin gtin, ProductData sheet);
+        Described of(Gtin gtin, ProductData sheet);
     }
 
     private Import checked(ProductForm draft, Map<String, Translation> translations, SheetUse use) {
@@ -192,20 +204,21 @@ public class DescribingProducts {
         if (!problems.isEmpty()) {
             return new Faulty(problems);
         }
-        return unitOfWork.inOwnDatabase(session -> {
-            if (!checks.hasPictures(session, draft)) {
+        return unitOfWork.inTransaction(() -> {
+            if (!checks.hasPictures(draft)) {
                 return new Faulty(List.of(FieldFault.of("pictures", "product.unknown-picture")));
             }
-            Map<String, ProductForm.Held> held = held(session, draft);
+            Map<String, ProductForm.Held> held = held(draft);
             if (held.size() < draft.media().size()) {
                 return new Faulty(List.of(FieldFault.of("media", "product.unknown-file")));
             }
             Gtin gtin = Gtin.read(draft.gtin()).orElseThrow();
-            if (addsWhileSuspended(session, Stream.of(gtin))) {
+            if (addsWhileSuspended(Stream.of(gtin))) {
                 return SUSPENDED;
             }
             Map<String, Translation> all = new HashMap<>();
-            Versions.product(session, gtin)
+            productRepository
+                    .findByGtin(gtin)
                     .ifPresent(known -> all.putAll(known.sheet().translations()));
             all.putAll(translations);
             all.values().removeIf(Translation.NONE::equals);
@@ -213,40 +226,41 @@ public class DescribingProducts {
                 return new Faulty(
                         List.of(FieldFault.of("translations", "translation.too-many", ProductData.LANGUAGES_MAX)));
             }
-            held.keySet().forEach(hash -> files.name(session, hash));
-            return use.of(session, gtin, draft.sheet(held, all));
+            held.keySet().forEach(hash -> files.name(hash));
+            return use.of(gtin, draft.sheet(held, all));
         });
     }
 
     /** A suspended brand may still correct its products, because buyers read them. */
-    private static boolean addsWhileSuspended(Session session, Stream<Gtin> gtins) {
-        return Suspension.isInForce(session)
-                && gtins.anyMatch(gtin -> Versions.product(session, gtin).isEmpty());
+    private boolean addsWhileSuspended(Stream<Gtin> gtins) {
+        return suspensionQueries.isInForce()
+                && gtins.anyMatch(gtin -> productRepository.findByGtin(gtin).isEmpty());
     }
 
     /** Type and length of the files that a form names, as far as this brand has them. */
-    private Map<String, ProductForm.Held> held(Session session, ProductForm draft) {
+    private Map<String, ProductForm.Held> held(ProductForm draft) {
         Map<String, ProductForm.Held> held = new HashMap<>();
         draft.media()
-                .forEach(named -> files.find(session, named.sha256())
+                .forEach(named -> mediaCleanupRepository
+                        .find(named.sha256())
                         .filter(file -> file.kind() != Kind.JPEG)
                         .ifPresent(file -> held.put(
                                 file.hash(), new ProductForm.Held(file.kind().mediaType(), file.bytes()))));
         return held;
     }
 
-    private Described send(Session session, SignedIn who, String party, List<Versions.Change> changes) {
+    private Described send(SignedIn who, String party, List<Versions.Change> changes) {
         if (changes.isEmpty()) {
             return new Described(0, 0);
         }
-        return new Described(versions.send(session, who, party, changes), changes.size());
+        return new Described(versions.send(who, party, changes), changes.size());
     }
 
     /** Takes a product out of the catalogue: it gets no more codes and releases. Saving its GTIN again brings it back. False for an unknown one. */
     @Allowed(Role.BRAND_ADMIN)
     public boolean withdraw(String id) {
-        return unitOfWork.inOwnDatabase(session -> {
-            Optional<Product> product = Optional.ofNullable(session.find(Product.class, Sql.ascii(id)));
+        return unitOfWork.inTransaction(() -> {
+            Optional<Product> product = productRepository.find(id);
             product.ifPresent(Product::withdraw);
             return product.isPresent();
         });
@@ -271,6 +285,6 @@ public class DescribingProducts {
     /** The versions of a product of the signed-in brand, newest first; empty for an unknown product. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<ProductVersion> versions(String product) {
-        return unitOfWork.inOwnDatabase(session -> Versions.of(session, product));
+        return unitOfWork.inTransaction(() -> productVersionRepository.versionsOf(product));
     }
 }

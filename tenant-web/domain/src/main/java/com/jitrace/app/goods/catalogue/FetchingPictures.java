@@ -7,20 +7,17 @@ import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** The job that gives products the pictures whose addresses a catalogue has named. It fails, naming the products, if one is missing. */
 @ApplicationScoped
@@ -29,14 +26,13 @@ class FetchingPictures implements JobHandler {
     private static final Duration RUN_MAX = Duration.ofMinutes(30);
     private static final int NAMED_MAX = 3;
 
-    private record Wanted(String id, String gtin, String name, String pictureAddresses) {}
-
     private final UnitOfWork unitOfWork;
     private final Jobs jobs;
     private final OutboundGuard guard;
     private final Pictures pictures;
     private final Versions versions;
     private final Organisations organisations;
+    private final ProductRepository productRepository;
 
     @Inject
     FetchingPictures(
@@ -45,37 +41,33 @@ class FetchingPictures implements JobHandler {
             OutboundGuard guard,
             Pictures pictures,
             Versions versions,
-            Organisations organisations) {
+            Organisations organisations,
+            ProductRepository productRepository) {
         this.unitOfWork = unitOfWork;
         this.jobs = jobs;
         this.guard = guard;
         this.pictures = pictures;
         this.versions = versions;
         this.organisations = organisations;
+        this.productRepository = productRepository;
     }
 
     /** In the transaction that stores the rows. */
-    void start(Session session, List<CatalogueFile.Row> rows) {
+    void start(List<CatalogueFile.Row> rows) {
         List<CatalogueFile.Row> wanted =
                 rows.stream().filter(row -> !row.pictureAddresses().isEmpty()).toList();
         if (wanted.isEmpty()) {
             return;
         }
-        session.flush();
-        wanted.forEach(row -> Sql.of(
-                        "UPDATE product SET picture_addresses = ? WHERE gtin = ?",
-                        String.join("\n", row.pictureAddresses()),
-                        row.gtin().value())
-                .execute(session));
-        jobs.start(
-                session,
-                new JobRequest(
-                        KIND,
-                        String.valueOf(wanted.size()),
-                        CanonicalJson.EMPTY.with(
-                                "gtins",
-                                wanted.stream().map(row -> row.gtin().value()).toList()),
-                        wanted.size()));
+        productRepository.flush();
+        wanted.forEach(row -> productRepository.setPictureAddresses(
+                row.pictureAddresses(), row.gtin().value()));
+        jobs.start(new JobRequest(
+                KIND,
+                String.valueOf(wanted.size()),
+                CanonicalJson.EMPTY.with(
+                        "gtins", wanted.stream().map(row -> row.gtin().value()).toList()),
+                wanted.size()));
     }
 
     @Override
@@ -85,10 +77,8 @@ class FetchingPictures implements JobHandler {
 
     @Override
     public JobResult run(JobRun run) {
-        List<Wanted> all = unitOfWork.inOwnDatabase(session -> Sql.of(
-                        "SELECT id, gtin, name, picture_addresses FROM product WHERE gtin IN (?) AND picture_addresses IS NOT NULL ORDER BY name, id",
-                        run.parameters().texts("gtins"))
-                .list(session, Wanted.class));
+        List<ProductRepository.Wanted> all =
+                unitOfWork.inTransaction(() -> productRepository.wantingPictures(run.parameters()));
         PictureDownloads downloads = new PictureDownloads(guard, pictures);
         Set<String> incomplete = new LinkedHashSet<>();
         long end = unitOfWork.now() + RUN_MAX.toMillis();
@@ -96,7 +86,7 @@ class FetchingPictures implements JobHandler {
             if (unitOfWork.now() > end) {
                 return new JobResult.NotDone("products.pictures-slow", String.valueOf(RUN_MAX.toMinutes()));
             }
-            Wanted product = all.get(done);
+            ProductRepository.Wanted product = all.get(done);
             Set<String> hashes = new LinkedHashSet<>();
             for (String address : product.pictureAddresses().lines().toList()) {
                 run.progress(done, all.size());
@@ -117,20 +107,19 @@ class FetchingPictures implements JobHandler {
     }
 
     /** The addresses of an incomplete product stay, so that a restarted job reports it too. */
-    private void store(JobRun run, Wanted wanted, List<String> hashes, boolean complete) {
+    private void store(JobRun run, ProductRepository.Wanted wanted, List<String> hashes, boolean complete) {
         String party = organisations.brandParty(run.organisation());
-        unitOfWork.inOwnDatabase(session -> {
-            run.passPointOfNoReturn(session);
-            Product product = session.find(Product.class, wanted.id(), LockModeType.PESSIMISTIC_WRITE);
+        unitOfWork.inTransaction(() -> {
+            run.passPointOfNoReturn();
+            Product product = productRepository.lock(wanted.id()).orElseThrow();
             if (!hashes.isEmpty()
                     && !product.isWithdrawn()
                     && product.sheet().pictures().isEmpty()) {
-                versions.next(session, new Gtin(wanted.gtin()), product.sheet().withPictures(hashes))
-                        .ifPresent(change -> versions.send(session, run.who(), party, List.of(change)));
+                versions.next(new Gtin(wanted.gtin()), product.sheet().withPictures(hashes))
+                        .ifPresent(change -> versions.send(run.who(), party, List.of(change)));
             }
             if (complete) {
-                Sql.of("UPDATE product SET picture_addresses = NULL WHERE id = ?", wanted.id())
-                        .execute(session);
+                productRepository.clearPictureAddresses(wanted.id());
             }
             return true;
         });

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.goods.media.PictureRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -7,7 +8,6 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Manages a brand's own text on the pages of its items, in several languages. */
 @ApplicationScoped
@@ -34,9 +32,6 @@ public class PresentingBrand {
     /** The one that {@link #HIDES_TERRITORIES} reads. */
     public static final String SETTINGS_TABLE = "brand_colour";
 
-    /** The condition that the brand hides the names of its partners' territories from consumers. */
-    public static final Sql HIDES_TERRITORIES = Sql.of("EXISTS (SELECT 1 FROM brand_colour WHERE territory_hidden)");
-
     private static final QueryCache.Query<BrandLook> LOOK = new QueryCache.Query<>(SETTINGS_TABLE);
     private static final QueryCache.Query<Map<String, BrandText>> WORDS = new QueryCache.Query<>("brand_words");
 
@@ -45,13 +40,23 @@ public class PresentingBrand {
     private final Clock clock;
 
     private final QueryCache cache;
+    private final BrandPresentationRepository brandPresentationRepository;
+    private final PictureRepository pictureRepository;
 
     @Inject
-    PresentingBrand(Databases databases, CurrentUser user, Clock clock, QueryCache cache) {
+    PresentingBrand(
+            Databases databases,
+            CurrentUser user,
+            Clock clock,
+            QueryCache cache,
+            BrandPresentationRepository brandPresentationRepository,
+            PictureRepository pictureRepository) {
         this.cache = cache;
         this.databases = databases;
         this.user = user;
         this.clock = clock;
+        this.brandPresentationRepository = brandPresentationRepository;
+        this.pictureRepository = pictureRepository;
     }
 
     /** The signed-in brand's texts by language. */
@@ -71,30 +76,17 @@ public class PresentingBrand {
             return faults;
         }
         SignedIn who = user.required();
-        databases.of(who.organisation(), session -> {
-            words.forEach((language, text) ->
-                    session.merge(new BrandWords(language, text, who.displayName(), clock.millis())));
+        databases.inTransaction(who.organisation(), () -> {
+            words.forEach((language, text) -> brandPresentationRepository.merge(
+                    new BrandWords(language, text, who.displayName(), clock.millis())));
             return true;
         });
         return List.of();
     }
 
     public BrandLook look(OrganisationId brand) {
-        return databases.read(brand, session -> cache.get(session, LOOK, List.of(), () -> readLook(session)));
-    }
-
-    private static BrandLook readLook(Session session) {
-        return Sql.of("SELECT colour, IF(accent = '', colour, accent), logo, blocks FROM brand_colour")
-                .list(
-                        session,
-                        row -> new BrandLook(
-                                new BrandColour(row.getString(1)),
-                                new BrandColour(row.getString(2)),
-                                row.getString(3),
-                                PageBlock.inOrder(row.getString(4))))
-                .stream()
-                .findFirst()
-                .orElse(BrandLook.PLAIN);
+        return databases.readOnly(
+                brand, () -> cache.get(LOOK, List.of(), () -> brandPresentationRepository.readLook()));
     }
 
     /** The signed-in brand's. */
@@ -105,18 +97,11 @@ public class PresentingBrand {
     /** Makes an uploaded picture the logo; "" removes it. False if the brand has no picture with this hash. */
     @Allowed(Role.BRAND_ADMIN)
     public boolean keepLogo(String picture) {
-        return databases.of(user.required().organisation(), session -> {
-            if (!picture.isEmpty()
-                    && !Sql.of("SELECT hash FROM picture WHERE hash = ?", Sql.ascii(picture))
-                            .texts(session)
-                            .contains(picture)) {
+        return databases.inTransaction(user.required().organisation(), () -> {
+            if (!picture.isEmpty() && !pictureRepository.storedHash(picture).contains(picture)) {
                 return false;
             }
-            Sql.of(
-                            "INSERT INTO brand_colour (id, colour, logo) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE logo = VALUES(logo)",
-                            BrandColour.PLAIN.hex(),
-                            picture)
-                    .execute(session);
+            brandPresentationRepository.storeLogo(picture);
             return true;
         });
     }
@@ -125,31 +110,23 @@ public class PresentingBrand {
     @Allowed(Role.BRAND_ADMIN)
     public void keep(BrandLook look) {
         OrganisationId brand = user.required().organisation();
-        databases.of(brand, session -> {
-            Sql.of(
-                            "INSERT INTO brand_colour (id, colour, accent, blocks) VALUES (1, ?, ?, ?) ON DUPLICATE KEY UPDATE colour = VALUES(colour), accent = VALUES(accent), blocks = VALUES(blocks)",
-                            look.colour().hex(),
-                            look.accent().hex(),
-                            look.blocks().stream().map(PageBlock::name).collect(Collectors.joining(",")))
-                    .execute(session);
+        databases.inTransaction(brand, () -> {
+            brandPresentationRepository.storeLook(look);
             return true;
         });
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public boolean hidesTerritories() {
-        return databases.read(user.required().organisation(), Sql.of("SELECT ?", HIDES_TERRITORIES)::number) > 0;
+        return databases.readOnly(user.required().organisation(), () -> brandPresentationRepository.territoryHidden())
+                > 0;
     }
 
     /** Sets whether consumers' pages leave out the names of partners' territories. */
     @Allowed(Role.BRAND_ADMIN)
     public void hideTerritories(boolean hidden) {
-        databases.of(user.required().organisation(), session -> {
-            Sql.of(
-                            "INSERT INTO brand_colour (id, colour, territory_hidden) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE territory_hidden = VALUES(territory_hidden)",
-                            BrandColour.PLAIN.hex(),
-                            hidden)
-                    .execute(session);
+        databases.inTransaction(user.required().organisation(), () -> {
+            brandPresentationRepository.setTerritoryHidden(hidden);
             return true;
         });
     }
@@ -171,13 +148,11 @@ public class PresentingBrand {
     }
 
     private Map<String, BrandText> all(OrganisationId brand) {
-        return databases.read(
+        return databases.readOnly(
                 brand,
-                session -> cache.get(session, WORDS, List.of(), () -> {
+                () -> cache.get(WORDS, List.of(), () -> {
                     Map<String, BrandText> words = new TreeMap<>();
-                    session.createQuery("from BrandWords w", BrandWords.class)
-                            .list()
-                            .forEach(row -> words.put(row.language(), row.text()));
+                    brandPresentationRepository.allWords().forEach(row -> words.put(row.language(), row.text()));
                     return Collections.unmodifiableMap(words);
                 }));
     }

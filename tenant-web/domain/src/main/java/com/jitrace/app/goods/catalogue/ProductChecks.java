@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Checks the signed-in brand's product data: by the platform's rules, the packs' rules and the brand's GS1 prefixes. */
 @ApplicationScoped
@@ -22,13 +21,20 @@ class ProductChecks {
     private final Organisations organisations;
     private final Pictures pictures;
     private final UnitOfWork unitOfWork;
+    private final ProductRepository productRepository;
 
     @Inject
-    ProductChecks(ProductFields fields, Organisations organisations, Pictures pictures, UnitOfWork unitOfWork) {
+    ProductChecks(
+            ProductFields fields,
+            Organisations organisations,
+            Pictures pictures,
+            UnitOfWork unitOfWork,
+            ProductRepository productRepository) {
         this.fields = fields;
         this.organisations = organisations;
         this.pictures = pictures;
         this.unitOfWork = unitOfWork;
+        this.productRepository = productRepository;
     }
 
     List<FieldFault> problems(ProductForm draft, Map<String, Translation> translations) {
@@ -50,13 +56,13 @@ class ProductChecks {
     private boolean isOwnInternal(Gtin gtin) {
         return gtin.isInternal()
                 && unitOfWork
-                        .inOwnDatabase(session -> Versions.product(session, gtin))
+                        .inTransaction(() -> productRepository.findByGtin(gtin))
                         .isPresent();
     }
 
     /** Whether the brand has uploaded each picture that the form names. */
-    boolean hasPictures(Session session, ProductForm draft) {
-        return pictures.has(session, draft.pictures());
+    boolean hasPictures(ProductForm draft) {
+        return pictures.has(draft.pictures());
     }
 
     /** The rows of a catalogue that have no fault. */
@@ -66,11 +72,7 @@ class ProductChecks {
                 .flatMap(row -> Gtin.read(row.text("gtin")).stream())
                 .map(Gtin::value)
                 .toList();
-        Map<String, Product> known = unitOfWork.inOwnDatabase(session -> session
-                .createQuery("from Product p where p.gtin in :gtins", Product.class)
-                .setParameter("gtins", gtins)
-                .list()
-                .stream()
+        Map<String, Product> known = unitOfWork.inTransaction(() -> productRepository.withGtins(gtins).stream()
                 .collect(Collectors.toMap(Product::gtin, product -> product)));
         return new CatalogueFile(check, known, fields.checker(), prefixes()).rows();
     }

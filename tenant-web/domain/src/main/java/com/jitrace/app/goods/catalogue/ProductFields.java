@@ -8,7 +8,6 @@ import com.jitrace.app.extension.PackCalls;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.extension.PackLabels;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
@@ -31,13 +30,20 @@ public class ProductFields {
     private final EnabledPacks packs;
     private final PackCalls calls;
     private final PackLabels labels;
+    private final ProductRepository productRepository;
 
     @Inject
-    ProductFields(UnitOfWork unitOfWork, EnabledPacks packs, PackCalls calls, PackLabels labels) {
+    ProductFields(
+            UnitOfWork unitOfWork,
+            EnabledPacks packs,
+            PackCalls calls,
+            PackLabels labels,
+            ProductRepository productRepository) {
         this.unitOfWork = unitOfWork;
         this.packs = packs;
         this.calls = calls;
         this.labels = labels;
+        this.productRepository = productRepository;
     }
 
     private BrandPacks own() {
@@ -53,12 +59,7 @@ public class ProductFields {
     }
 
     private boolean isUsed(PackDescription pack) {
-        return unitOfWork.readDatabaseOf(
-                        unitOfWork.user().organisation(),
-                        Sql.of(
-                                "SELECT EXISTS (SELECT 1 FROM product WHERE sheet LIKE ? AND JSON_KEYS(sheet, '$.attributes') LIKE ?)",
-                                Sql.containing('"' + pack.qualified("")),
-                                Sql.containing('"' + pack.qualified("")))::number)
+        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> productRepository.usesFieldsOf(pack))
                 == 1;
     }
 
@@ -77,7 +78,8 @@ public class ProductFields {
         Checker checker = checker();
         Map<String, String> checked = new HashMap<>(attributes);
         if (gtin.isPresent() && !checker.fields.keySet().containsAll(attributes.keySet())) {
-            Map<String, String> stored = unitOfWork.inOwnDatabase(session -> Versions.product(session, gtin.get())
+            Map<String, String> stored = unitOfWork.inTransaction(() -> productRepository
+                    .findByGtin(gtin.get())
                     .map(product -> product.sheet().attributes())
                     .orElse(Map.of()));
             checked.entrySet()

@@ -11,7 +11,6 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /**
  * Makes a restored catalogue agree with a newer chain, which has only the hashes of later product data. The backup's data are recorded again, so
@@ -25,54 +24,63 @@ public class RecoveringProducts {
     private final DocumentRepository documentRepository;
     private final Outbox outbox;
     private final Clock clock;
+    private final ProductRepository productRepository;
+    private final ProductVersionRepository productVersionRepository;
 
     @Inject
     RecoveringProducts(
-            Databases databases, ReadModelQueries readModelQueries, Keyring keyring, DocumentRepository documentRepository, Outbox outbox, Clock clock) {
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            Keyring keyring,
+            DocumentRepository documentRepository,
+            Outbox outbox,
+            Clock clock,
+            ProductRepository productRepository,
+            ProductVersionRepository productVersionRepository) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.keyring = keyring;
         this.documentRepository = documentRepository;
         this.outbox = outbox;
         this.clock = clock;
+        this.productRepository = productRepository;
+        this.productVersionRepository = productVersionRepository;
     }
 
     /** Repeatable. Call it when the read model has the newer blocks. */
     public void recover(OrganisationId brand, String party, String id) {
-        databases.of(brand, session -> {
-            Optional.ofNullable(session.find(Product.class, id))
-                    .or(() -> keyring.derived(session, brand).gtinOf(id).map(gtin -> withoutData(session, id, gtin)))
+        databases.inTransaction(brand, () -> {
+            productRepository
+                    .find(id)
+                    .or(() -> keyring.derived(brand).gtinOf(id).map(gtin -> withoutData(id, gtin)))
                     .filter(product -> !product.sheetHash()
-                            .equals(readModelQueries.product(session, id).orElseThrow().sheetHash()))
-                    .ifPresent(product -> recordAgain(session, brand, party, product));
+                            .equals(readModelQueries.product(id).orElseThrow().sheetHash()))
+                    .ifPresent(product -> recordAgain(brand, party, product));
             return true;
         });
     }
 
     /** Empty if the product is lost. */
     public Optional<String> gtinOf(OrganisationId brand, String id) {
-        return databases.read(
-                brand,
-                session -> Optional.ofNullable(session.find(Product.class, id)).map(Product::gtin));
+        return databases.readOnly(brand, () -> productRepository.find(id).map(Product::gtin));
     }
 
-    private Product withoutData(Session session, String id, String gtin) {
+    private Product withoutData(String id, String gtin) {
         Product product = new Product(id, gtin, clock.millis());
         product.describe(ProductData.of("GTIN " + gtin, "", Map.of()), clock.millis());
-        session.persist(product);
-        documentRepository.storeDocument(session, product.sheet().json());
+        productRepository.insert(product);
+        documentRepository.storeDocument(product.sheet().json());
         return product;
     }
 
-    private void recordAgain(Session session, OrganisationId brand, String party, Product product) {
+    private void recordAgain(OrganisationId brand, String party, Product product) {
         long submission = outbox.addAgain(
-                session,
                 brand,
                 party,
                 new com.jitrace.chain.entry.Product(
                         product.id(), Optional.empty(), Optional.empty(), product.sheetHash()));
-        int version = Versions.of(session, product.id()).size() + 1;
-        session.persist(new ProductVersion(
+        int version = productVersionRepository.versionsOf(product.id()).size() + 1;
+        productVersionRepository.insert(new ProductVersion(
                 new ProductVersion.Id(product.id(), version),
                 product.sheetHash(),
                 submission,

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Imports a translator's file. A row has a product's words if it has a GTIN, and else any other text of the brand with its translation. */
 @ApplicationScoped
@@ -55,12 +54,21 @@ public class TranslationImporter implements Importer {
     private final UnitOfWork unitOfWork;
     private final Versions versions;
     private final Organisations organisations;
+    private final ProductRepository productRepository;
+    private final BrandPhraseRepository brandPhraseRepository;
 
     @Inject
-    TranslationImporter(UnitOfWork unitOfWork, Versions versions, Organisations organisations) {
+    TranslationImporter(
+            UnitOfWork unitOfWork,
+            Versions versions,
+            Organisations organisations,
+            ProductRepository productRepository,
+            BrandPhraseRepository brandPhraseRepository) {
         this.unitOfWork = unitOfWork;
         this.versions = versions;
         this.organisations = organisations;
+        this.productRepository = productRepository;
+        this.brandPhraseRepository = brandPhraseRepository;
     }
 
     @Override
@@ -90,34 +98,33 @@ public class TranslationImporter implements Importer {
 
     @Override
     public Writer check(FileCheck check) {
-        unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), session -> draft(session, check));
+        unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> draft(check));
         String party = organisations.brandParty(unitOfWork.user().organisation());
         // drafted again in the transaction, so that a product that was changed meanwhile keeps that change
-        return run -> unitOfWork.inOwnDatabase(session ->
-                run.whole(session, () -> store(session, FileCheck.of(check.file(), check.options()), party)));
+        return run -> unitOfWork.inTransaction(() ->
+                run.whole(() -> store(FileCheck.of(check.file(), check.options()), party)));
     }
 
-    private ListOutcome store(Session session, FileCheck check, String party) {
-        Draft draft = draft(session, check);
+    private ListOutcome store(FileCheck check, String party) {
+        Draft draft = draft(check);
         if (!check.isGood()) {
             return new ListOutcome.NotStored(check.faults());
         }
-        BrandPhraseRepository.store(session, draft.phrases());
+        brandPhraseRepository.store(draft.phrases());
         List<Versions.Change> changes = new ArrayList<>();
-        draft.sheets()
-                .forEach((gtin, sheet) -> versions.next(session, gtin, sheet).ifPresent(changes::add));
+        draft.sheets().forEach((gtin, sheet) -> versions.next(gtin, sheet).ifPresent(changes::add));
         return new ListOutcome.Stored(
                 List.of(),
                 check.count(RowChange.RowEffect.ADD),
                 check.count(RowChange.RowEffect.CHANGE),
-                changes.isEmpty() ? List.of() : List.of(versions.send(session, unitOfWork.user(), party, changes)));
+                changes.isEmpty() ? List.of() : List.of(versions.send(unitOfWork.user(), party, changes)));
     }
 
-    private static Draft draft(Session session, FileCheck check) {
+    private Draft draft(FileCheck check) {
         Draft draft = new Draft(new LinkedHashMap<>(), new ArrayList<>(), new HashMap<>());
         List<FieldRow> rows = check.wholeRows();
-        PhraseBook stored = BrandPhraseRepository.read(
-                session, rows.stream().map(row -> row.text("original")).toList());
+        PhraseBook stored = brandPhraseRepository.read(
+                rows.stream().map(row -> row.text("original")).toList());
         for (FieldRow row : rows) {
             Optional<Language> language = Language.ofTagOrName(row.text("language"));
             boolean ofProduct =
@@ -133,7 +140,7 @@ public class TranslationImporter implements Importer {
             } else if (ofProduct && !(row.text("original") + row.text("translation")).isEmpty()) {
                 check.fault(row.fault("original", "translation.both-kinds"));
             } else if (ofProduct) {
-                addProduct(session, check, row, language.get(), draft);
+                addProduct(check, row, language.get(), draft);
             } else {
                 addPhrase(check, row, language.get(), stored, draft);
             }
@@ -158,10 +165,10 @@ public class TranslationImporter implements Importer {
         }
     }
 
-    private static void addProduct(Session session, FileCheck check, FieldRow row, Language language, Draft draft) {
+    private void addProduct(FileCheck check, FieldRow row, Language language, Draft draft) {
         Optional<Gtin> gtin = Gtin.read(row.text("gtin"));
         Optional<ProductData> known = gtin.map(draft.sheets()::get)
-                .or(() -> gtin.flatMap(one -> Versions.product(session, one))
+                .or(() -> gtin.flatMap(one -> productRepository.findByGtin(one))
                         .filter(product -> !product.isWithdrawn())
                         .map(Product::sheet));
         if (known.isEmpty()) {

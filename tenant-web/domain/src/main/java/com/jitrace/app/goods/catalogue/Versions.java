@@ -13,7 +13,6 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Creates versions of a product's data, in the transaction of the decision. */
 @Dependent
@@ -27,6 +26,8 @@ class Versions {
     private final Outbox outbox;
     private final Keyring keyring;
     private final Databases databases;
+    private final ProductRepository productRepository;
+    private final ProductVersionRepository productVersionRepository;
 
     @Inject
     Versions(
@@ -35,59 +36,57 @@ class Versions {
             DocumentRepository documentRepository,
             Outbox outbox,
             Keyring keyring,
-            Databases databases) {
+            Databases databases,
+            ProductRepository productRepository,
+            ProductVersionRepository productVersionRepository) {
         this.databases = databases;
         this.keyring = keyring;
         this.clock = clock;
         this.commitments = commitments;
         this.documentRepository = documentRepository;
         this.outbox = outbox;
-    }
-
-    static Optional<Product> product(Session session, Gtin gtin) {
-        return session.createQuery("from Product p where p.gtin = :gtin", Product.class)
-                .setParameter("gtin", gtin.value())
-                .uniqueResultOptional();
+        this.productRepository = productRepository;
+        this.productVersionRepository = productVersionRepository;
     }
 
     /** The change that gives these data to the product with this GTIN; empty when the product has them already. */
-    Optional<Change> next(Session session, Gtin gtin, ProductData sheet) {
-        Optional<Product> known = product(session, gtin);
+    Optional<Change> next(Gtin gtin, ProductData sheet) {
+        Optional<Product> known = productRepository.findByGtin(gtin);
         if (known.isPresent()
                 && !known.get().isWithdrawn()
                 && known.get().sheetHash().equals(sheet.hash())) {
             return Optional.empty();
         }
         Product product = known.orElseGet(() -> {
-            String id = keyring.derived(session, databases.workingFor()).productId(gtin.value());
+            String id = keyring.derived(databases.workingFor()).productId(gtin.value());
             Product added = new Product(id, gtin.value(), clock.millis());
-            session.persist(added);
+            productRepository.insert(added);
             return added;
         });
         product.describe(sheet, clock.millis());
-        documentRepository.storeDocument(session, sheet.json());
-        return Optional.of(new Change(product, statement(session, product, gtin, known.isEmpty())));
+        documentRepository.storeDocument(sheet.json());
+        return Optional.of(new Change(product, statement(product, gtin, known.isEmpty())));
     }
 
-    private Statement statement(Session session, Product product, Gtin gtin, boolean isNew) {
+    private Statement statement(Product product, Gtin gtin, boolean isNew) {
         if (!isNew) {
             return new com.jitrace.chain.entry.Product(
                     product.id(), Optional.empty(), Optional.empty(), product.sheetHash());
         }
-        String commitment = commitments.createCommitment(session, CanonicalJson.EMPTY.with("gtin", gtin.value()));
+        String commitment = commitments.createCommitment(CanonicalJson.EMPTY.with("gtin", gtin.value()));
 
         return new com.jitrace.chain.entry.Product(
                 product.id(), Optional.empty(), Optional.of(commitment), product.sheetHash());
     }
 
     /** Sends the changes to the chain as one row of the outbox, whose id it returns, and stores their versions. */
-    long send(Session session, SignedIn who, String party, List<Change> changes) {
+    long send(SignedIn who, String party, List<Change> changes) {
         List<Statement> statements = changes.stream().map(Change::statement).toList();
-        long outboxRow = outbox.add(session, who.organisation(), party, "product", who, statements);
+        long outboxRow = outbox.add(who.organisation(), party, "product", who, statements);
         for (Change change : changes) {
             String product = change.product().id();
-            int version = of(session, product).size() + 1;
-            session.persist(new ProductVersion(
+            int version = productVersionRepository.versionsOf(product).size() + 1;
+            productVersionRepository.insert(new ProductVersion(
                     new ProductVersion.Id(product, version),
                     change.product().sheetHash(),
                     outboxRow,
@@ -95,14 +94,5 @@ class Versions {
                     clock.millis()));
         }
         return outboxRow;
-    }
-
-    /** The versions of a product, newest first. */
-    static List<ProductVersion> of(Session session, String product) {
-        return session.createQuery(
-                        "from ProductVersion v where v.id.productId = :product order by v.id.version desc",
-                        ProductVersion.class)
-                .setParameter("product", product)
-                .list();
     }
 }

@@ -16,7 +16,11 @@ public class BatchRefs {
     private final RandomGenerator random;
 
     @Inject
-    BatchRefs(BatchOwnerRepository batchOwnerRepository, CurrentUser user, ChainAvailability chainAvailability, RandomGenerator random) {
+    BatchRefs(
+            BatchOwnerRepository batchOwnerRepository,
+            CurrentUser user,
+            ChainAvailability chainAvailability,
+            RandomGenerator random) {
         this.batchOwnerRepository = batchOwnerRepository;
         this.user = user;
         this.chainAvailability = chainAvailability;

@@ -20,7 +20,6 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Cancels a brand's codes that were never released, such as misprints or lost rolls of labels. This is final and does not restore quota. */
 @ApplicationScoped
@@ -48,7 +47,8 @@ public class CancellingCodes {
     private final Clock clock;
 
     @Inject
-    CancellingCodes(Databases databases, ReadModelQueries readModelQueries, Outbox outbox, CurrentUser user, Clock clock) {
+    CancellingCodes(
+            Databases databases, ReadModelQueries readModelQueries, Outbox outbox, CurrentUser user, Clock clock) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.outbox = outbox;
@@ -59,8 +59,8 @@ public class CancellingCodes {
     /** Cancels items first…last (both included) of a batch, if none of them was released. */
     public Cancellation cancel(String ref, int first, int last) {
         SignedIn who = user.required();
-        return databases.of(who.organisation(), session -> {
-            Optional<CertifiedBatch> batch = readModelQueries.batch(session, ref);
+        return databases.inTransaction(who.organisation(), () -> {
+            Optional<CertifiedBatch> batch = readModelQueries.batch(ref);
             if (batch.isEmpty()) {
                 return new NotCancelled("capture.unknown-batch", "");
             }
@@ -70,19 +70,19 @@ public class CancellingCodes {
             if (last - first + 1 > CODES_MAX) {
                 return new NotCancelled("cancel.too-many", String.format("%,d", CODES_MAX));
             }
-            boolean untouched = readModelQueries.runs(session, ref, first, last).stream()
+            boolean untouched = readModelQueries.runs(ref, first, last).stream()
                     .allMatch(run -> run.state().status().equals(ItemState.ISSUED));
             return untouched
-                    ? send(session, who, batch.get(), Ranges.of(first, last))
+                    ? send(who, batch.get(), Ranges.of(first, last))
                     : new NotCancelled("cancel.not-issued", "");
         });
     }
 
-    private Cancellation send(Session session, SignedIn who, CertifiedBatch batch, Ranges ranges) {
+    private Cancellation send(SignedIn who, CertifiedBatch batch, Ranges ranges) {
         Cancel cancel = new Cancel(
                 new Goods.Loose(List.of(new BatchItems(batch.ref(), ranges))),
                 Details.none().withAt(clock.millis()));
-        long row = outbox.add(session, who.organisation(), batch.brand(), "cancel", who, List.of(cancel));
+        long row = outbox.add(who.organisation(), batch.brand(), "cancel", who, List.of(cancel));
         return new Waiting(row, ranges.count());
     }
 }

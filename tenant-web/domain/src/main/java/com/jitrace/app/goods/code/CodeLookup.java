@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the item of a code and opens its commitment. Only batches on the chain are considered. */
@@ -46,7 +45,11 @@ public class CodeLookup {
     private final SerialIndex serials;
 
     @Inject
-    CodeLookup(KnownBatches batches, BatchOwnerRepository batchOwnerRepository, CommitmentTreeCache trees, SerialIndex serials) {
+    CodeLookup(
+            KnownBatches batches,
+            BatchOwnerRepository batchOwnerRepository,
+            CommitmentTreeCache trees,
+            SerialIndex serials) {
         this.serials = serials;
         this.batches = batches;
         this.batchOwnerRepository = batchOwnerRepository;
@@ -133,8 +136,8 @@ public class CodeLookup {
     }
 
     /** The item's adopted serial, if it has one; in a session on its brand's database. */
-    public Optional<PrintedSerial> serial(Session session, IssuedItem item) {
-        return batches.of(session, item.brand(), item.ref()).flatMap(batch -> batch.serial(session, item.index()));
+    public Optional<PrintedSerial> serial(IssuedItem item) {
+        return batches.of(item.brand(), item.ref()).flatMap(batch -> batch.serial(item.index()));
     }
 
     /** What is printed on the item of this code: its adopted serial, else the code. Call it outside transactions. */
@@ -161,14 +164,14 @@ public class CodeLookup {
     }
 
     /** The item of a code, if this brand issued it; in a transaction on the brand's database. */
-    public Optional<IssuedItem> locate(Session session, OrganisationId brand, Code code) {
-        return batches.of(session, brand, code.ref())
+    public Optional<IssuedItem> locate(OrganisationId brand, Code code) {
+        return batches.of(brand, code.ref())
                 .map(batch -> locate(batch, List.of(code)).get(code));
     }
 
     /** Finds the items of one batch later, without the database. It holds the batch's key in memory for as long as it is kept. */
-    public Optional<Function<Code, Optional<IssuedItem>>> locator(Session session, OrganisationId brand, String ref) {
-        return batches.of(session, brand, ref)
+    public Optional<Function<Code, Optional<IssuedItem>>> locator(OrganisationId brand, String ref) {
+        return batches.of(brand, ref)
                 .map(batch ->
                         code -> Optional.ofNullable(locate(batch, List.of(code)).get(code)));
     }
@@ -191,7 +194,7 @@ public class CodeLookup {
     }
 
     private Optional<KnownBatches.Batch> batch(String ref) {
-        return batchOwnerRepository.owner(ref).flatMap(brand -> batches.of(brand, ref));
+        return batchOwnerRepository.owner(ref).flatMap(brand -> batches.read(brand, ref));
     }
 
     /** Issued codes that differ from a mistyped one in one symbol or by two neighbours that changed places, or by the keyboard, as suggestions. */
@@ -212,8 +215,8 @@ public class CodeLookup {
     }
 
     /** Gives the index of each code of one of the brand's batches; call it in a transaction on the brand's database. */
-    public Function<Code, OptionalInt> indexes(Session session, OrganisationId brand, String ref) {
-        KnownBatches.Batch batch = batches.of(session, brand, ref).orElseThrow();
+    public Function<Code, OptionalInt> indexes(OrganisationId brand, String ref) {
+        KnownBatches.Batch batch = batches.of(brand, ref).orElseThrow();
         return code -> batch.withCodes(codes -> codes.index(code));
     }
 
@@ -228,19 +231,17 @@ public class CodeLookup {
     }
 
     /** Whether the typed text is the item's hidden code; in a transaction on its brand's database. */
-    public boolean isHiddenCode(Session session, IssuedItem item, String typed) {
-        String hidden = batches.of(session, item.brand(), item.ref())
-                .orElseThrow()
-                .withCodes(codes -> codes.inner(item.code()));
+    public boolean isHiddenCode(IssuedItem item, String typed) {
+        String hidden = batches.of(item.brand(), item.ref()).orElseThrow().withCodes(codes -> codes.inner(item.code()));
         return MessageDigest.isEqual(
                 hidden.getBytes(StandardCharsets.UTF_8),
                 CrockfordBase32.tidy(typed).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Opens the commitment of an item; in a transaction on its brand's database. */
-    public CodeOpening open(Session session, IssuedItem item) {
-        CommitmentTree tree = trees.of(session, item);
-        return batches.of(session, item.brand(), item.ref())
+    public CodeOpening open(IssuedItem item) {
+        CommitmentTree tree = trees.of(item);
+        return batches.of(item.brand(), item.ref())
                 .orElseThrow()
                 .withCodes(derived ->
                         new CodeOpening(derived.salt(item.index()), tree.path(item.index(), derived::commitment)));

@@ -5,7 +5,6 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import org.hibernate.Session;
 
 /**
  * Caches the commitment trees that are used most. A tree has half a megabyte for a million codes and never changes, and without the cache most of
@@ -13,6 +12,7 @@ import org.hibernate.Session;
  */
 @ApplicationScoped
 class CommitmentTreeCache {
+    private final CodeTreeRepository codeTreeRepository;
     /** Enough for the trees of about thirty million codes. */
     private static final long BYTES_MAX = 32L << 20;
 
@@ -25,19 +25,12 @@ class CommitmentTreeCache {
             .build();
 
     @Inject
-    CommitmentTreeCache() {}
-
-    /** The tree of an item's batch; in a transaction on its brand's database. */
-    CommitmentTree of(Session session, IssuedItem item) {
-        return trees.get(new Whose(item.brand(), item.ref()), whose -> read(session, item));
+    CommitmentTreeCache(CodeTreeRepository codeTreeRepository) {
+        this.codeTreeRepository = codeTreeRepository;
     }
 
-    /** Selects only the column: the session would keep a second copy of an entity, to find changes. */
-    private static CommitmentTree read(Session session, IssuedItem item) {
-        return CommitmentTree.read(
-                item.batchCount(),
-                session.createQuery("select t.upperNodes from CodeTree t where t.ref = :ref", byte[].class)
-                        .setParameter("ref", item.ref())
-                        .getSingleResult());
+    /** The tree of an item's batch; in a transaction on its brand's database. */
+    CommitmentTree of(IssuedItem item) {
+        return trees.get(new Whose(item.brand(), item.ref()), whose -> codeTreeRepository.treeOf(item));
     }
 }

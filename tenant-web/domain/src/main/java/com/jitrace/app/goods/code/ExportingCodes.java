@@ -16,7 +16,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Locale;
 import java.util.Set;
-import org.hibernate.Session;
 
 /**
  * Exports lists of codes. Such a list is a secret, so a user of the brand requests it and another one, an administrator, decides. A job then writes
@@ -48,14 +47,25 @@ public class ExportingCodes implements Decidable {
     private final TwoPersons twoPersons;
     private final Jobs jobs;
     private final CurrentUser user;
+    private final CodeBatchRepository codeBatchRepository;
+    private final HiddenCodeRangeRepository hiddenCodeRangeRepository;
 
     @Inject
-    ExportingCodes(Databases databases, ReadModelQueries readModelQueries, TwoPersons twoPersons, Jobs jobs, CurrentUser user) {
+    ExportingCodes(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            TwoPersons twoPersons,
+            Jobs jobs,
+            CurrentUser user,
+            CodeBatchRepository codeBatchRepository,
+            HiddenCodeRangeRepository hiddenCodeRangeRepository) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.twoPersons = twoPersons;
         this.jobs = jobs;
         this.user = user;
+        this.codeBatchRepository = codeBatchRepository;
+        this.hiddenCodeRangeRepository = hiddenCodeRangeRepository;
     }
 
     /**
@@ -73,9 +83,9 @@ public class ExportingCodes implements Decidable {
         CodeExport.Format kind = format.equals("print")
                 ? CodeExport.Format.CSV
                 : CodeExport.Format.valueOf(format.toUpperCase(Locale.ROOT));
-        return databases.of(who.organisation(), session -> {
-            CodeBatch batch = session.find(CodeBatch.class, ref);
-            if (batch == null || readModelQueries.batch(session, ref).isEmpty()) {
+        return databases.inTransaction(who.organisation(), () -> {
+            CodeBatch batch = codeBatchRepository.find(ref).orElse(null);
+            if (batch == null || readModelQueries.batch(ref).isEmpty()) {
                 return new NotAsked("capture.unknown-batch", "");
             }
             if (first < 0 || last < first || last >= batch.count()) {
@@ -86,7 +96,7 @@ public class ExportingCodes implements Decidable {
                 return new NotAsked("export.too-many-labels", String.format("%,d", CodeExport.LABELS_PER_ZIP_MAX));
             }
             return new Asked(
-                    twoPersons.ask(session, new Question(CodeExport.KIND, ref, export.json(batch.count()))),
+                    twoPersons.ask(new Question(CodeExport.KIND, ref, export.json(batch.count()))),
                     export.count(),
                     batch.count());
         });
@@ -95,9 +105,10 @@ public class ExportingCodes implements Decidable {
     /** Requests all codes of a batch. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Asking askForAll(String ref, String format) {
-        int last = databases.of(
+        int last = databases.inTransaction(
                 user.required().organisation(),
-                session -> readModelQueries.batch(session, ref)
+                () -> readModelQueries
+                        .batch(ref)
                         .map(batch -> batch.count() - 1)
                         .orElse(0));
         return ask(ref, format, 0, last);
@@ -114,15 +125,13 @@ public class ExportingCodes implements Decidable {
     }
 
     @Override
-    public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedIn decider, ApprovalRequest request) {
         CodeExport export = CodeExport.read(request.content());
         if (export.secret()) {
-            HiddenCodeRangeRepository.add(session, export.ref(), export.first(), export.last());
+            hiddenCodeRangeRepository.add(export.ref(), export.first(), export.last());
         }
-        Job job = jobs.start(
-                session,
-                new com.jitrace.app.organisation.job.JobRequest(
-                        CodeExport.KIND, export.ref(), request.content(), export.count()));
+        Job job = jobs.start(new com.jitrace.app.organisation.job.JobRequest(
+                CodeExport.KIND, export.ref(), request.content(), export.count()));
         return new Executed("job:" + job.id());
     }
 }

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.job.Job;
+import com.jitrace.app.organisation.job.JobRepository;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -16,7 +17,6 @@ import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -67,14 +67,25 @@ public class FetchingCodeExports {
     private final Jobs jobs;
     private final GrantorQueries grantorQueries;
     private final RandomGenerator random;
+    private final CodeDownloadRepository codeDownloadRepository;
+    private final JobRepository jobRepository;
 
     @Inject
-    FetchingCodeExports(UnitOfWork unitOfWork, SecurityLog log, Jobs jobs, GrantorQueries grantorQueries, RandomGenerator random) {
+    FetchingCodeExports(
+            UnitOfWork unitOfWork,
+            SecurityLog log,
+            Jobs jobs,
+            GrantorQueries grantorQueries,
+            RandomGenerator random,
+            CodeDownloadRepository codeDownloadRepository,
+            JobRepository jobRepository) {
         this.grantorQueries = grantorQueries;
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.jobs = jobs;
         this.random = random;
+        this.codeDownloadRepository = codeDownloadRepository;
+        this.jobRepository = jobRepository;
     }
 
     public List<Job> exports() {
@@ -94,16 +105,14 @@ public class FetchingCodeExports {
         byte[] secret = new byte[TOKEN_BYTES];
         random.nextBytes(secret);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
-        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
-            session.find(Job.class, job, LockModeType.PESSIMISTIC_WRITE);
-            long given = session.createQuery("select count(l) from CodeLink l where l.jobId = :job", Long.class)
-                    .setParameter("job", job)
-                    .getSingleResult();
+        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
+            jobRepository.lock(job);
+            long given = codeDownloadRepository.countLinks(job);
             if (given >= LINKS_MAX) {
                 return new TooMany();
             }
             long expiresAt = unitOfWork.now() + LINK_VALID.toMillis();
-            session.persist(new CodeLink(hash(token), job, maker, unitOfWork.now(), expiresAt));
+            codeDownloadRepository.insert(new CodeLink(hash(token), job, maker, unitOfWork.now(), expiresAt));
             return new Linked(token, expiresAt);
         });
     }
@@ -113,21 +122,21 @@ public class FetchingCodeExports {
         SignedIn who = unitOfWork.user();
         String hash = hash(token);
         Optional<String> job = unitOfWork
-                .inDatabaseOf(who.organisation(), session -> Optional.ofNullable(session.find(CodeLink.class, hash)))
+                .inDatabaseOf(who.organisation(), () -> codeDownloadRepository.findCodeLink(hash))
                 .filter(link -> grantorQueries.holdsLink(link.maker(), LINK_MAKERS))
                 .map(CodeLink::jobId);
         Optional<Jobs.Readable> file = job.flatMap(this::fileOf);
-        return file.filter(readable -> unitOfWork.inDatabaseOf(who.organisation(), session -> {
-            CodeLink link = session.find(CodeLink.class, hash, LockModeType.PESSIMISTIC_WRITE);
+        return file.filter(readable -> unitOfWork.inDatabaseOf(who.organisation(), () -> {
+            CodeLink link = codeDownloadRepository.lockCodeLink(hash).orElseThrow();
             if (!link.worksAt(unitOfWork.now())) {
                 return false;
             }
             link.used(unitOfWork.now());
-            Job written = session.find(Job.class, link.jobId());
-            session.persist(
+            Job written = jobRepository.find(link.jobId()).orElseThrow();
+            codeDownloadRepository.insert(
                     new CodeDownload(written.subject(), who, link.jobId(), readable.result(), unitOfWork.now()));
-            log.record(
-                    session, who, SecurityEvent.Kind.EXPORT, readable.result().name());
+            log.recordInTransaction(
+                    who, SecurityEvent.Kind.EXPORT, readable.result().name());
             return true;
         }));
     }
@@ -139,11 +148,7 @@ public class FetchingCodeExports {
 
     /** The same after the first {@code offset}. */
     public List<CodeDownload> downloads(int offset) {
-        return unitOfWork.inOwnDatabase(
-                session -> session.createQuery("from CodeDownload d order by d.id desc", CodeDownload.class)
-                        .setFirstResult(offset)
-                        .setMaxResults(ROWS_MAX)
-                        .list());
+        return unitOfWork.inTransaction(() -> codeDownloadRepository.list(offset, ROWS_MAX));
     }
 
     private Optional<Jobs.Readable> fileOf(String job) {

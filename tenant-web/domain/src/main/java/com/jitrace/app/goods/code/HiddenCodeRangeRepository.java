@@ -20,15 +20,17 @@ public class HiddenCodeRangeRepository {
 
     private final Databases databases;
     private final QueryCache cache;
+    private final Session session;
 
     @Inject
-    HiddenCodeRangeRepository(Databases databases, QueryCache cache) {
+    HiddenCodeRangeRepository(Databases databases, QueryCache cache, Session session) {
         this.databases = databases;
         this.cache = cache;
+        this.session = session;
     }
 
     /** In the transaction of the approval. */
-    public static void add(Session session, String ref, int first, int last) {
+    public void add(String ref, int first, int last) {
         Sql.of(
                         "INSERT INTO hidden_code_range (ref, first_index, last_index) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE ref = ref",
                         ref,
@@ -40,10 +42,9 @@ public class HiddenCodeRangeRepository {
     public boolean include(OrganisationId brand, String ref, int index) {
         Sql ranges = Sql.of("SELECT first_index, last_index FROM hidden_code_range WHERE ref = ?", ref);
         return databases
-                .read(
+                .readOnly(
                         brand,
-                        session -> cache.get(
-                                session,
+                        () -> cache.get(
                                 OF_BATCH,
                                 List.of(ref),
                                 () -> ranges.list(session, row -> new IndexRange(row.getInt(1), row.getInt(2)))))

@@ -32,7 +32,7 @@ public class HiddenCodeSearchService {
             return Optional.empty();
         }
         String hiddenCode = CrockfordBase32.tidy(typed);
-        return Optional.of(jobs.start(new JobRequest(
+        return Optional.of(jobs.startInOwnTransaction(new JobRequest(
                 HiddenCodeSearchJob.KIND,
                 "…" + hiddenCode.substring(hiddenCode.length() - SHOWN_SYMBOLS),
                 CanonicalJson.EMPTY.with(HiddenCodeSearchJob.DIGEST, HiddenCodeSearchJob.digest(hiddenCode)),

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.code;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.CertifiedDecisionQueries;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
+import com.jitrace.app.sync.readmodel.RightsQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Issue;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import org.hibernate.Session;
 
 /** The job of an order: computes the commitment over all codes of the batch and sends the issue to the chain exactly once. */
 @ApplicationScoped
@@ -51,14 +51,35 @@ public class IssuingCodes implements JobHandler {
     private final Databases databases;
     private final Keyring keyring;
     private final Outbox outbox;
-    private final Catalogue catalogue;
+
+    private final ProductRepository productRepository;
+    private final CodeBatchRepository codeBatchRepository;
+    private final CodeTreeRepository codeTreeRepository;
+    private final HiddenCodeRangeRepository hiddenCodeRangeRepository;
+    private final CertifiedDecisionQueries certifiedDecisionQueries;
+    private final RightsQueries rightsQueries;
 
     @Inject
-    IssuingCodes(Databases databases, Keyring keyring, Outbox outbox, Catalogue catalogue) {
-        this.catalogue = catalogue;
+    IssuingCodes(
+            Databases databases,
+            Keyring keyring,
+            Outbox outbox,
+            ProductRepository productRepository,
+            CodeBatchRepository codeBatchRepository,
+            CodeTreeRepository codeTreeRepository,
+            HiddenCodeRangeRepository hiddenCodeRangeRepository,
+            CertifiedDecisionQueries certifiedDecisionQueries,
+            RightsQueries rightsQueries) {
+
         this.databases = databases;
         this.keyring = keyring;
         this.outbox = outbox;
+        this.productRepository = productRepository;
+        this.codeBatchRepository = codeBatchRepository;
+        this.codeTreeRepository = codeTreeRepository;
+        this.hiddenCodeRangeRepository = hiddenCodeRangeRepository;
+        this.certifiedDecisionQueries = certifiedDecisionQueries;
+        this.rightsQueries = rightsQueries;
     }
 
     @Override
@@ -69,36 +90,30 @@ public class IssuingCodes implements JobHandler {
     @Override
     public JobResult run(JobRun run) throws InterruptedException {
         String ref = run.parameters().text("batch");
-        Optional<Unissued> codes =
-                databases.of(run.organisation(), session -> unissued(session, run.organisation(), ref));
+        Optional<Unissued> codes = databases.inTransaction(run.organisation(), () -> unissued(run.organisation(), ref));
         if (codes.isPresent()) {
             CommitmentTree tree = codes.get().tree(hashed -> run.progress(hashed, codes.get().count));
-            databases.of(run.organisation(), session -> {
-                run.passPointOfNoReturn(session);
-                return send(session, run.who(), ref, tree);
+            databases.inTransaction(run.organisation(), () -> {
+                run.passPointOfNoReturn();
+                return send(run.who(), ref, tree);
             });
         }
         return new JobResult.Finished(Optional.empty(), ref);
     }
 
     /** Empty when the issue was sent before a restart of the job. */
-    public Optional<Unissued> unissued(Session session, OrganisationId brand, String ref) {
-        CodeBatch batch = session.find(CodeBatch.class, ref);
+    public Optional<Unissued> unissued(OrganisationId brand, String ref) {
+        CodeBatch batch = codeBatchRepository.find(ref).orElseThrow();
         return batch.state() == CodeBatch.State.ORDERED
-                ? Optional.of(new Unissued(batch, keyring.unwrapBatchKey(session, brand, ref, batch.wrappedKey())))
+                ? Optional.of(new Unissued(batch, keyring.unwrapBatchKey(brand, ref, batch.wrappedKey())))
                 : Optional.empty();
     }
 
-    /** Of a batch whose issue was sent. */
-    public long submission(Session session, String ref) {
-        return session.find(CodeBatch.class, ref).outboxId();
-    }
-
     /** Returns the submission. */
-    public long send(Session session, SignedIn who, String ref, CommitmentTree tree) {
-        CodeBatch batch = session.find(CodeBatch.class, ref);
-        CertifiedLicence licence = session.find(CertifiedLicence.class, batch.licenceId());
-        session.persist(new CodeTree(ref, tree));
+    public long send(SignedIn who, String ref, CommitmentTree tree) {
+        CodeBatch batch = codeBatchRepository.find(ref).orElseThrow();
+        CertifiedLicence licence = rightsQueries.findLicence(batch.licenceId()).orElseThrow();
+        codeTreeRepository.insert(new CodeTree(ref, tree));
         Issue issue = new Issue(
                 ref,
                 licence.brand(),
@@ -106,7 +121,7 @@ public class IssuingCodes implements JobHandler {
                 licence.id(),
                 batch.productId(),
                 tree.root().hex());
-        batch.sent(tree, outbox.add(session, who.organisation(), licence.brand(), "issue", who, List.of(issue)));
+        batch.sent(tree, outbox.add(who.organisation(), licence.brand(), "issue", who, List.of(issue)));
         return batch.outboxId();
     }
 
@@ -115,41 +130,40 @@ public class IssuingCodes implements JobHandler {
      * gave it a random key.
      */
     public boolean recover(OrganisationId brand, CertifiedDecisionQueries.Certified certified, Issue issue) {
-        Optional<CodeBatch> found = databases.of(
+        Optional<CodeBatch> found = databases.inTransaction(
                 brand,
-                session -> Optional.ofNullable(session.find(CodeBatch.class, issue.batch()))
-                        .or(() -> withDerivedKey(session, brand, issue, certified.time())));
+                () -> codeBatchRepository.find(issue.batch()).or(() -> withDerivedKey(brand, issue, certified.time())));
         if (found.isEmpty() || found.get().state() == CodeBatch.State.SENT) {
             return found.isPresent();
         }
         CodeBatch batch = found.get();
         byte[] key =
-                databases.of(brand, session -> keyring.unwrapBatchKey(session, brand, batch.ref(), batch.wrappedKey()));
+                databases.inTransaction(brand, () -> keyring.unwrapBatchKey(brand, batch.ref(), batch.wrappedKey()));
         CommitmentTree tree = new Unissued(batch, key).tree();
         return tree.root().hex().equals(issue.root())
-                && databases.of(brand, session -> {
-                    session.merge(batch).sent(tree, new CertifiedDecisionQueries(session).add(certified, issue));
-                    session.persist(new CodeTree(issue.batch(), tree));
-                    session.flush();
+                && databases.inTransaction(brand, () -> {
+                    codeBatchRepository.merge(batch).sent(tree, certifiedDecisionQueries.add(certified, issue));
+                    codeTreeRepository.insert(new CodeTree(issue.batch(), tree));
+                    codeBatchRepository.flush();
                     // whether its labels have hidden codes is lost too, and their buyers must be able to register
-                    HiddenCodeRangeRepository.add(session, issue.batch(), 0, issue.count() - 1);
+                    hiddenCodeRangeRepository.add(issue.batch(), 0, issue.count() - 1);
                     return true;
                 });
     }
 
-    private Optional<CodeBatch> withDerivedKey(Session session, OrganisationId brand, Issue issue, long time) {
-        byte[] key = keyring.derived(session, brand).batchKey(issue.batch());
-        return catalogue
-                .find(session, issue.product())
+    private Optional<CodeBatch> withDerivedKey(OrganisationId brand, Issue issue, long time) {
+        byte[] key = keyring.derived(brand).batchKey(issue.batch());
+        return productRepository
+                .find(issue.product())
                 .map(product -> new CodeBatch(
                                 issue.batch(), product.id(), new Gtin(product.gtin()), issue.count(), issue.licence())
-                        .ordered("", keyring.wrapBatchKey(session, brand, issue.batch(), key), "", time));
+                        .ordered("", keyring.wrapBatchKey(brand, issue.batch(), key), "", time));
     }
 
     /** Frees the quota. */
     @Override
-    public void givenUp(Session session, CanonicalJson parameters) {
-        CodeBatch batch = session.find(CodeBatch.class, parameters.text("batch"));
+    public void givenUp(CanonicalJson parameters) {
+        CodeBatch batch = codeBatchRepository.find(parameters.text("batch")).orElse(null);
         if (batch != null) {
             batch.givenUp();
         }

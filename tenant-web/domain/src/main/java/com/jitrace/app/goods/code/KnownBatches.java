@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.function.Function;
-import org.hibernate.Session;
 
 /** Caches what never changes of the batches that are used most: product, size and key. */
 @ApplicationScoped
@@ -66,12 +65,12 @@ class KnownBatches {
             return adoption.flatMap(any -> withCodes(codes -> codes.index(code)).stream()
                             .boxed()
                             .findFirst())
-                    .flatMap(index -> databases.read(facts.brand(), session -> serial(session, index)));
+                    .flatMap(index -> databases.readOnly(facts.brand(), () -> serial(index)));
         }
 
-        Optional<PrintedSerial> serial(Session session, int index) {
-            return adoption.map(one ->
-                    one.serial(texts.ofItem(session, facts.brand(), one, index).text()));
+        Optional<PrintedSerial> serial(int index) {
+            return adoption.map(
+                    one -> one.serial(texts.ofItem(facts.brand(), one, index).text()));
         }
 
         BatchCodes newCodes() {
@@ -101,38 +100,44 @@ class KnownBatches {
             .expireAfterAccess(KEPT_UNUSED)
             .build();
     private final SerialTexts texts;
+    private final CodeBatchRepository codeBatchRepository;
+    private final SerialAdoptionRepository serialAdoptionRepository;
 
     @Inject
-    KnownBatches(Databases databases, Keyring keyring, SerialTexts texts) {
+    KnownBatches(
+            Databases databases,
+            Keyring keyring,
+            SerialTexts texts,
+            CodeBatchRepository codeBatchRepository,
+            SerialAdoptionRepository serialAdoptionRepository) {
         this.texts = texts;
         this.databases = databases;
         this.keyring = keyring;
+        this.codeBatchRepository = codeBatchRepository;
+        this.serialAdoptionRepository = serialAdoptionRepository;
     }
 
     /** Call it outside transactions. */
-    Optional<Batch> of(OrganisationId brand, String ref) {
+    Optional<Batch> read(OrganisationId brand, String ref) {
         return Optional.ofNullable(known.getIfPresent(new Whose(brand, ref)))
-                .or(() -> databases.of(brand, session -> of(session, brand, ref)));
+                .or(() -> databases.inTransaction(brand, () -> of(brand, ref)));
     }
 
     /** Call it in a session on the brand's database. */
-    Optional<Batch> of(Session session, OrganisationId brand, String ref) {
+    Optional<Batch> of(OrganisationId brand, String ref) {
         Whose whose = new Whose(brand, ref);
         return Optional.ofNullable(known.getIfPresent(whose))
-                .or(() -> Optional.ofNullable(session.find(CodeBatch.class, ref))
-                        .map(row -> {
-                            Batch batch = new Batch(
-                                    brand,
-                                    row,
-                                    keyring.unwrapBatchKey(session, brand, ref, row.wrappedKey()),
-                                    new SerialAdoptionRepository(session)
-                                            .find(ref)
-                                            .filter(one -> one.state() == Adoption.Stage.SENT));
-                            // an order that is not sent may still be rolled back
-                            if (row.state() == CodeBatch.State.SENT) {
-                                known.put(whose, batch);
-                            }
-                            return batch;
-                        }));
+                .or(() -> codeBatchRepository.find(ref).map(row -> {
+                    Batch batch = new Batch(
+                            brand,
+                            row,
+                            keyring.unwrapBatchKey(brand, ref, row.wrappedKey()),
+                            serialAdoptionRepository.find(ref).filter(one -> one.state() == Adoption.Stage.SENT));
+                    // an order that is not sent may still be rolled back
+                    if (row.state() == CodeBatch.State.SENT) {
+                        known.put(whose, batch);
+                    }
+                    return batch;
+                }));
     }
 }

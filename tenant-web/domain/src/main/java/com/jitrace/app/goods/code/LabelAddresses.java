@@ -2,7 +2,6 @@ package com.jitrace.app.goods.code;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
@@ -11,18 +10,19 @@ import jakarta.inject.Inject;
 public class LabelAddresses {
     private final Databases databases;
     private final BaseUrl platform;
+    private final CodeQueries codeQueries;
 
     @Inject
-    LabelAddresses(Databases databases, BaseUrl platform) {
+    LabelAddresses(Databases databases, BaseUrl platform, CodeQueries codeQueries) {
         this.databases = databases;
         this.platform = platform;
+        this.codeQueries = codeQueries;
     }
 
     /** Call it outside transactions. */
     public BaseUrl of(OrganisationId brand) {
-        Sql chosen = Sql.of(
-                "SELECT name FROM brand_domain WHERE organisation_id = ? AND state = 'ON_LABELS'", brand.value());
-        return databases.readControl(chosen::texts).stream()
+
+        return databases.readOnlyControl(() -> codeQueries.onLabels(brand)).stream()
                 .findFirst()
                 .map(platform::withHost)
                 .orElse(platform);

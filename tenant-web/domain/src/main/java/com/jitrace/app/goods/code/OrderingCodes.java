@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -46,14 +45,22 @@ public class OrderingCodes {
     private final Quota quota;
     private final CurrentUser user;
     private final BatchRefs batchRefs;
+    private final CodeBatchRepository codeBatchRepository;
 
     @Inject
-    OrderingCodes(Databases databases, QuotaReservation reserving, Quota quota, CurrentUser user, BatchRefs batchRefs) {
+    OrderingCodes(
+            Databases databases,
+            QuotaReservation reserving,
+            Quota quota,
+            CurrentUser user,
+            BatchRefs batchRefs,
+            CodeBatchRepository codeBatchRepository) {
         this.databases = databases;
         this.reserving = reserving;
         this.quota = quota;
         this.user = user;
         this.batchRefs = batchRefs;
+        this.codeBatchRepository = codeBatchRepository;
     }
 
     /** Orders codes for a product of the signed-in brand. */
@@ -63,15 +70,15 @@ public class OrderingCodes {
         }
         SignedIn who = user.required();
         String ref = batchRefs.unusedRef();
-        return databases.of(who.organisation(), session -> {
-            reserving.alone(session);
-            return reserving.reserve(session, who, ref, productId, count);
+        return databases.inTransaction(who.organisation(), () -> {
+            reserving.alone();
+            return reserving.reserve(who, ref, productId, count);
         });
     }
 
     /** Codes that the signed-in brand may still order. */
     public long left() {
-        return databases.of(user.required().organisation(), quota::left);
+        return databases.inTransaction(user.required().organisation(), quota::left);
     }
 
     /** The brand's orders, newest first, after the first {@code offset}. */
@@ -83,24 +90,15 @@ public class OrderingCodes {
     /** The same for one product, or for all (""). */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<CodeBatch> all(String product, int offset) {
-        return databases.of(
-                user.required().organisation(),
-                session -> session.createQuery(
-                                "from CodeBatch b where :product in ('', b.productId) order by b.orderedAt desc, b.ref",
-                                CodeBatch.class)
-                        .setParameter("product", Sql.ascii(product))
-                        .setFirstResult(offset)
-                        .setMaxResults(ROWS_MAX)
-                        .list());
+        return databases.inTransaction(
+                user.required().organisation(), () -> codeBatchRepository.list(product, offset, ROWS_MAX));
     }
 
     /** One order of the signed-in brand. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public Optional<CodeBatch> find(String ref) {
         return ref.matches("[0-9A-Za-z]{" + Code.REF_SYMBOLS + "}")
-                ? databases.of(
-                        user.required().organisation(),
-                        session -> Optional.ofNullable(session.find(CodeBatch.class, ref)))
+                ? databases.inTransaction(user.required().organisation(), () -> codeBatchRepository.find(ref))
                 : Optional.empty();
     }
 }

@@ -1,17 +1,17 @@
 package com.jitrace.app.goods.code;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
 import java.util.function.Function;
-import org.hibernate.Session;
 
 /**
  * Reserves codes of a brand's quota in a transaction on the brand's database, and starts the job that issues them with the brand's key. The caller
@@ -19,30 +19,45 @@ import org.hibernate.Session;
  */
 @ApplicationScoped
 public class QuotaReservation {
-    private final Catalogue catalogue;
+
     private final Quota quota;
     private final ReadModelQueries readModelQueries;
     private final StartingIssues issues;
+    private final ProductRepository productRepository;
+    private final CodeBatchRepository codeBatchRepository;
+    private final CodeQuotaRepository codeQuotaRepository;
+    private final SuspensionQueries suspensionQueries;
 
     @Inject
-    QuotaReservation(Catalogue catalogue, Quota quota, ReadModelQueries readModelQueries, StartingIssues issues) {
-        this.catalogue = catalogue;
+    QuotaReservation(
+            Quota quota,
+            ReadModelQueries readModelQueries,
+            StartingIssues issues,
+            ProductRepository productRepository,
+            CodeBatchRepository codeBatchRepository,
+            CodeQuotaRepository codeQuotaRepository,
+            SuspensionQueries suspensionQueries) {
+
         this.quota = quota;
         this.readModelQueries = readModelQueries;
         this.issues = issues;
+        this.productRepository = productRepository;
+        this.codeBatchRepository = codeBatchRepository;
+        this.codeQuotaRepository = codeQuotaRepository;
+        this.suspensionQueries = suspensionQueries;
     }
 
     /**
      * Keeps other transactions from reserving codes of this brand until this one ends. It must be the transaction's first read, so that later reads
      * see the codes that others have reserved.
      */
-    public void alone(Session session) {
-        CodeQuota.lock(session);
+    public void alone() {
+        codeQuotaRepository.lock();
     }
 
     /** Codes of these batches, without orders that were given up or refused by the chain. */
-    public long held(Session session, java.util.Collection<String> refs) {
-        return refs.isEmpty() ? 0 : quota.held(session, refs);
+    public long held(java.util.Collection<String> refs) {
+        return refs.isEmpty() ? 0 : codeBatchRepository.held(refs);
     }
 
     /**
@@ -50,26 +65,21 @@ public class QuotaReservation {
      *
      * @param who user of the brand in whose name the codes are issued
      */
-    public OrderingCodes.Order reserve(Session session, SignedIn who, String ref, String productId, int count) {
-        return reserve(session, ref, productId, count, batch -> issues.start(session, who, batch));
+    public OrderingCodes.Order reserve(SignedIn who, String ref, String productId, int count) {
+        return reserve(ref, productId, count, batch -> issues.start(who, batch));
     }
 
     /** The same for a caller that sends the issue itself, by {@link IssuingCodes}; its job may be "". */
-    public OrderingCodes.Order reserveWithoutIssue(
-            Session session, SignedIn who, String ref, String productId, int count, String job) {
-        return reserve(session, ref, productId, count, batch -> issues.keep(session, who, batch, job));
+    public OrderingCodes.Order reserveWithoutIssue(SignedIn who, String ref, String productId, int count, String job) {
+        return reserve(ref, productId, count, batch -> issues.keep(who, batch, job));
     }
 
     private OrderingCodes.Order reserve(
-            Session session,
-            String ref,
-            String productId,
-            int count,
-            Function<CodeBatch, OrderingCodes.Ordered> store) {
-        if (Suspension.isInForce(session)) {
+            String ref, String productId, int count, Function<CodeBatch, OrderingCodes.Ordered> store) {
+        if (suspensionQueries.isInForce()) {
             return new OrderingCodes.NotOrdered(Suspension.REFUSAL, "");
         }
-        Optional<Product> product = catalogue.find(session, productId);
+        Optional<Product> product = productRepository.find(productId);
         if (product.isEmpty()) {
             return new OrderingCodes.NotOrdered("order.unknown-product", "");
         }
@@ -77,13 +87,13 @@ public class QuotaReservation {
             return new OrderingCodes.NotOrdered(
                     "product.is-withdrawn", product.get().name());
         }
-        if (readModelQueries.product(session, productId).isEmpty()) {
+        if (readModelQueries.product(productId).isEmpty()) {
             return new OrderingCodes.NotOrdered(
                     "order.product-waiting", product.get().name());
         }
-        Optional<CertifiedLicence> licence = quota.licenceFor(session, count);
+        Optional<CertifiedLicence> licence = quota.licenceFor(count);
         if (licence.isEmpty()) {
-            return new OrderingCodes.NotOrdered("order.licence", String.format("%,d", quota.leftInOne(session)));
+            return new OrderingCodes.NotOrdered("order.licence", String.format("%,d", quota.leftInOne()));
         }
         CodeBatch batch = new CodeBatch(
                 ref,

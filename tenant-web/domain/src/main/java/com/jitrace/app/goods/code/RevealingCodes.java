@@ -10,7 +10,6 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
@@ -26,7 +25,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.hibernate.Session;
 
 /**
  * The only way from item numbers, which the chain shows to everyone, to codes, which are secret. It checks reader and purpose, and writes bulk
@@ -106,8 +104,8 @@ public class RevealingCodes {
         }
 
         /** Empty unless the batch is adopted; in a session on its brand's database. */
-        public Optional<PrintedSerial> serial(Session session, int index) {
-            return batch.serial(session, index);
+        public Optional<PrintedSerial> serial(int index) {
+            return batch.serial(index);
         }
 
         public IssuedItem item(int index) {
@@ -153,6 +151,8 @@ public class RevealingCodes {
     private final Organisations organisations;
     private final ReadModelQueries readModelQueries;
     private final SecurityLog log;
+    private final CodeDownloadRepository codeDownloadRepository;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
     RevealingCodes(
@@ -161,13 +161,17 @@ public class RevealingCodes {
             BatchOwnerRepository batchOwnerRepository,
             Organisations organisations,
             ReadModelQueries readModelQueries,
-            SecurityLog log) {
+            SecurityLog log,
+            CodeDownloadRepository codeDownloadRepository,
+            PartnershipRepository partnershipRepository) {
         this.unitOfWork = unitOfWork;
         this.batches = batches;
         this.batchOwnerRepository = batchOwnerRepository;
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.log = log;
+        this.codeDownloadRepository = codeDownloadRepository;
+        this.partnershipRepository = partnershipRepository;
     }
 
     /** Empty when the chain has no such batch of a brand on this platform. */
@@ -176,7 +180,7 @@ public class RevealingCodes {
     }
 
     private Optional<KnownBatches.Batch> batch(String ref) {
-        return batchOwnerRepository.owner(ref).flatMap(brand -> batches.of(brand, ref));
+        return batchOwnerRepository.owner(ref).flatMap(brand -> batches.read(brand, ref));
     }
 
     /**
@@ -191,12 +195,12 @@ public class RevealingCodes {
                 String name = organisations.find(reader).orElseThrow().name();
                 return organisations
                         .findParty(reader, brand, PartyScope.NOT_DECLINED)
-                        .flatMap(party -> unitOfWork.inDatabaseOf(
-                                brand, session -> openForPartner(session, party, name, purpose, ref, count)));
+                        .flatMap(party ->
+                                unitOfWork.inDatabaseOf(brand, () -> openForPartner(party, name, purpose, ref, count)));
             }
             return Optional.of(
                     purpose.isLogged()
-                            ? unitOfWork.inDatabaseOf(brand, session -> openOwn(session, brand, purpose, ref, count))
+                            ? unitOfWork.inDatabaseOf(brand, () -> openOwn(brand, purpose, ref, count))
                             : new RevealedCodes(batch, purpose));
         });
     }
@@ -215,14 +219,14 @@ public class RevealingCodes {
     }
 
     /** A batch of the reader's own, in a transaction on its database; throws for any other. */
-    public RevealedCodes openOwn(Session session, OrganisationId brand, CodePurpose purpose, String ref, long count) {
-        KnownBatches.Batch batch = batches.of(session, brand, ref)
+    public RevealedCodes openOwn(OrganisationId brand, CodePurpose purpose, String ref, long count) {
+        KnownBatches.Batch batch = batches.of(brand, ref)
                 .orElseThrow(() -> new IllegalArgumentException(brand + " has not issued the batch " + ref));
         if (purpose.isLogged()) {
-            countRead(session, "", purpose, ref, count)
+            countRead("", purpose, ref, count)
                     .filter(total -> total >= BULK_CODES_MIN)
-                    .ifPresent(total -> log.recordOfInstallation(
-                            session, SecurityEvent.Kind.CODES_READ, subject(purpose, ref, total)));
+                    .ifPresent(total ->
+                            log.recordOfInstallation(SecurityEvent.Kind.CODES_READ, subject(purpose, ref, total)));
         }
         return new RevealedCodes(batch, purpose);
     }
@@ -232,32 +236,31 @@ public class RevealingCodes {
         KnownBatches.Batch batch = batch(ref).orElseThrow();
         String name = organisations.find(customer).orElseThrow().name();
         CodePurpose purpose = CodePurpose.SUPPLIED_ITEMS;
-        return unitOfWork.inDatabaseOf(batch.facts().brand(), session -> {
-            long total = addRead(session, customer.value(), purpose, ref, count);
-            log.recordOfPartner(session, name, SecurityEvent.Kind.CODES_READ, subject(purpose, ref, total));
+        return unitOfWork.inDatabaseOf(batch.facts().brand(), () -> {
+            long total = addRead(customer.value(), purpose, ref, count);
+            log.recordOfPartner(name, SecurityEvent.Kind.CODES_READ, subject(purpose, ref, total));
             return new RevealedCodes(batch, purpose);
         });
     }
 
     /** The same as {@link #open} for a partner with this name, in a transaction on its brand's database. */
     public Optional<RevealedCodes> openForPartner(
-            Session session, Party partner, String name, CodePurpose purpose, String ref, long count) {
-        Optional<KnownBatches.Batch> allowed = batches.of(session, partner.tenant(), ref)
-                .filter(batch -> allows(session, partner.id(), purpose, batch.facts()));
+            Party partner, String name, CodePurpose purpose, String ref, long count) {
+        Optional<KnownBatches.Batch> allowed =
+                batches.of(partner.tenant(), ref).filter(batch -> allows(partner.id(), purpose, batch.facts()));
         if (allowed.isPresent() && purpose.isLogged()) {
-            countRead(session, partner.id(), purpose, ref, count)
-                    .ifPresent(total -> log.recordOfPartner(
-                            session, name, SecurityEvent.Kind.CODES_READ, subject(purpose, ref, total)));
+            countRead(partner.id(), purpose, ref, count)
+                    .ifPresent(total ->
+                            log.recordOfPartner(name, SecurityEvent.Kind.CODES_READ, subject(purpose, ref, total)));
         }
         return allowed.map(batch -> new RevealedCodes(batch, purpose));
     }
 
-    private boolean allows(Session session, String party, CodePurpose purpose, IssuedBatch batch) {
+    private boolean allows(String party, CodePurpose purpose, IssuedBatch batch) {
         return switch (purpose) {
             case EVENTS ->
-                new PartnershipRepository(session).codeReaders().contains(party)
-                        && isAuthorised(session, party, HANDLING_ACTS, batch);
-            case DRAWN_LIST -> isAuthorised(session, party, Set.of("commission"), batch);
+                partnershipRepository.codeReaders().contains(party) && isAuthorised(party, HANDLING_ACTS, batch);
+            case DRAWN_LIST -> isAuthorised(party, Set.of("commission"), batch);
             case UNIT_CONTENTS -> true;
             case APPROVED_FILE,
                     TAG_FILE,
@@ -270,15 +273,15 @@ public class RevealingCodes {
         };
     }
 
-    private boolean isAuthorised(Session session, String party, Set<String> anyOfActs, IssuedBatch batch) {
-        return readModelQueries.authorisationsOf(session, party).stream()
+    private boolean isAuthorised(String party, Set<String> anyOfActs, IssuedBatch batch) {
+        return readModelQueries.authorisationsOf(party).stream()
                 .filter(auth -> auth.covers(batch.productId()))
                 .anyMatch(auth -> anyOfActs.stream().anyMatch(act -> auth.allows(act, unitOfWork.now())));
     }
 
     /** Returns the day's total if this read is the first, or has given it another digit. */
-    private Optional<Long> countRead(Session session, String reader, CodePurpose purpose, String ref, long count) {
-        long total = addRead(session, reader, purpose, ref, count);
+    private Optional<Long> countRead(String reader, CodePurpose purpose, String ref, long count) {
+        long total = addRead(reader, purpose, ref, count);
         return total == count
                         || Long.toString(total).length()
                                 > Long.toString(total - count).length()
@@ -287,22 +290,12 @@ public class RevealingCodes {
     }
 
     /** Returns the day's total. */
-    private long addRead(Session session, String reader, CodePurpose purpose, String ref, long count) {
+    private long addRead(String reader, CodePurpose purpose, String ref, long count) {
         long day = Instant.ofEpochMilli(unitOfWork.now())
                 .truncatedTo(ChronoUnit.DAYS)
                 .toEpochMilli();
-        Sql.of(
-                        "INSERT INTO code_read (day_start, reader, purpose, ref, codes) VALUES (?) ON DUPLICATE KEY UPDATE codes = codes + ?",
-                        List.of(day, reader, purpose.name(), ref, count),
-                        count)
-                .execute(session);
-        return Sql.of(
-                        "SELECT codes FROM code_read WHERE day_start = ? AND reader = ? AND purpose = ? AND ref = ?",
-                        day,
-                        reader,
-                        purpose.name(),
-                        ref)
-                .number(session);
+        codeDownloadRepository.addRead(day, reader, purpose, ref, count);
+        return codeDownloadRepository.codesRead(day, reader, purpose, ref);
     }
 
     private static String subject(CodePurpose purpose, String ref, long total) {

@@ -9,7 +9,6 @@ import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import org.hibernate.Session;
 
 /** Stores an order of codes with the key of its batch, and starts the job that issues them. */
 @ApplicationScoped
@@ -17,31 +16,28 @@ class StartingIssues {
     private final Jobs jobs;
     private final Keyring keyring;
     private final Clock clock;
+    private final CodeBatchRepository codeBatchRepository;
 
     @Inject
-    StartingIssues(Jobs jobs, Keyring keyring, Clock clock) {
+    StartingIssues(Jobs jobs, Keyring keyring, Clock clock, CodeBatchRepository codeBatchRepository) {
         this.jobs = jobs;
         this.keyring = keyring;
         this.clock = clock;
+        this.codeBatchRepository = codeBatchRepository;
     }
 
-    OrderingCodes.Ordered start(Session session, SignedIn who, CodeBatch batch) {
+    OrderingCodes.Ordered start(SignedIn who, CodeBatch batch) {
         String ref = batch.ref();
         Job job = jobs.startFor(
-                session,
-                who,
-                new JobRequest(IssuingCodes.KIND, ref, CanonicalJson.EMPTY.with("batch", ref), batch.count()));
-        return keep(session, who, batch, job.id());
+                who, new JobRequest(IssuingCodes.KIND, ref, CanonicalJson.EMPTY.with("batch", ref), batch.count()));
+        return keep(who, batch, job.id());
     }
 
-    OrderingCodes.Ordered keep(Session session, SignedIn who, CodeBatch batch, String job) {
+    OrderingCodes.Ordered keep(SignedIn who, CodeBatch batch, String job) {
         String ref = batch.ref();
         byte[] wrapped = keyring.wrapBatchKey(
-                session,
-                who.organisation(),
-                ref,
-                keyring.derived(session, who.organisation()).batchKey(ref));
-        session.persist(batch.ordered(job, wrapped, who.accountId(), clock.millis()));
+                who.organisation(), ref, keyring.derived(who.organisation()).batchKey(ref));
+        codeBatchRepository.insert(batch.ordered(job, wrapped, who.accountId(), clock.millis()));
         return new OrderingCodes.Ordered(ref, job);
     }
 }

@@ -41,13 +41,20 @@ public class WritingCodeExport implements JobHandler {
     private final RevealingCodes revealing;
     private final LabelAddresses addresses;
     private final ProductLabels labels;
+    private final CodeBatchRepository codeBatchRepository;
 
     @Inject
-    WritingCodeExport(Databases databases, RevealingCodes revealing, LabelAddresses addresses, ProductLabels labels) {
+    WritingCodeExport(
+            Databases databases,
+            RevealingCodes revealing,
+            LabelAddresses addresses,
+            ProductLabels labels,
+            CodeBatchRepository codeBatchRepository) {
         this.labels = labels;
         this.databases = databases;
         this.revealing = revealing;
         this.addresses = addresses;
+        this.codeBatchRepository = codeBatchRepository;
     }
 
     @Override
@@ -104,17 +111,16 @@ public class WritingCodeExport implements JobHandler {
         return codes(
                 run,
                 ref,
-                databases.of(
+                databases.inTransaction(
                         run.organisation(),
-                        session -> session.find(CodeBatch.class, ref).count()));
+                        () -> codeBatchRepository.find(ref).orElseThrow().count()));
     }
 
     private BatchCodes codes(JobRun run, String ref, int count) {
         return databases
-                .of(
+                .inTransaction(
                         run.organisation(),
-                        session ->
-                                revealing.openOwn(session, run.organisation(), CodePurpose.APPROVED_FILE, ref, count))
+                        () -> revealing.openOwn(run.organisation(), CodePurpose.APPROVED_FILE, ref, count))
                 .everything();
     }
 
@@ -192,11 +198,10 @@ public class WritingCodeExport implements JobHandler {
                 .orElseThrow();
         for (int from = 0; from < count; from += SERIALS_AT_ONCE_MAX) {
             int first = from;
-            String lines = databases.read(
+            String lines = databases.readOnly(
                     run.organisation(),
-                    session -> IntStream.range(first, Math.min(count, first + SERIALS_AT_ONCE_MAX))
-                            .mapToObj(index ->
-                                    codes.serial(session, index).orElseThrow().name() + "\n")
+                    () -> IntStream.range(first, Math.min(count, first + SERIALS_AT_ONCE_MAX))
+                            .mapToObj(index -> codes.serial(index).orElseThrow().name() + "\n")
                             .collect(Collectors.joining()));
             out.write(lines.getBytes(StandardCharsets.UTF_8));
             alive.run();

@@ -4,10 +4,10 @@ import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Reads and caches what the contexts of many items have in common. */
 @ApplicationScoped
@@ -36,49 +35,56 @@ class ContextFacts {
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
     private final FileFacts fileFacts;
+    private final ProductRepository productRepository;
+    private final ContextQueries contextQueries;
 
     @Inject
-    ContextFacts(Catalogue catalogue, LotRepository lotRepository, ReadModelQueries readModelQueries, QueryCache cache, FileFacts fileFacts) {
+    ContextFacts(
+            Catalogue catalogue,
+            LotRepository lotRepository,
+            ReadModelQueries readModelQueries,
+            QueryCache cache,
+            FileFacts fileFacts,
+            ProductRepository productRepository,
+            ContextQueries contextQueries) {
         this.fileFacts = fileFacts;
         this.catalogue = catalogue;
         this.lotRepository = lotRepository;
         this.readModelQueries = readModelQueries;
         this.cache = cache;
+        this.productRepository = productRepository;
+        this.contextQueries = contextQueries;
     }
 
     /** Empty for a batch of another brand. */
-    Optional<Described> product(Session session, String ref) {
+    Optional<Described> product(String ref) {
         return cache.get(
-                session,
                 PRODUCT,
                 List.of(ref),
-                () -> Sql.of("SELECT product_id FROM code_batch WHERE ref = ?", ref).texts(session).stream()
-                        .findFirst()
-                        .flatMap(id -> catalogue.find(session, id))
+                () -> contextQueries
+                        .productOfBatch(ref)
+                        .flatMap(id -> productRepository.find(id))
                         .map(product -> new Described(product, product.sheet())));
     }
 
-    ProductData asReleased(Session session, Described described, List<ItemEvent> journey) {
+    ProductData asReleased(Described described, List<ItemEvent> journey) {
         return journey.stream()
                 .filter(event -> event.act().equals("release") || event.act().equals("commission"))
                 .findFirst()
-                .flatMap(release -> catalogue.asDescribedAt(session, described.product(), release.blockTime()))
+                .flatMap(release -> catalogue.asDescribedAt(described.product(), release.blockTime()))
                 .orElse(described.sheet());
     }
 
-    Optional<ProductionLot> lot(Session session, String id) {
-        return id.isEmpty()
-                ? Optional.empty()
-                : cache.get(
-                        session, LOT, List.of(id), () -> Optional.ofNullable(session.find(ProductionLot.class, id)));
+    Optional<ProductionLot> lot(String id) {
+        return id.isEmpty() ? Optional.empty() : cache.get(LOT, List.of(id), () -> lotRepository.findProductionLot(id));
     }
 
-    Optional<ProductionLot> lot(Session session, String productId, String label) {
-        return cache.get(session, LOT, List.of(productId, label), () -> lotRepository.find(session, productId, label));
+    Optional<ProductionLot> lot(String productId, String label) {
+        return cache.get(LOT, List.of(productId, label), () -> lotRepository.find(productId, label));
     }
 
-    Set<String> markets(Session session, String party, long at) {
-        return readModelQueries.authorisationsOf(session, party).stream()
+    Set<String> markets(String party, long at) {
+        return readModelQueries.authorisationsOf(party).stream()
                 .filter(authorisation -> authorisation.lasts(at))
                 .flatMap(authorisation -> authorisation.regions().stream())
                 .filter(region -> !region.equals("*"))
@@ -90,7 +96,7 @@ class ContextFacts {
         return rules.uses(Fact.Scope.FILE) ? fileFacts.of(rules.file(), ref, items) : FileFacts.NONE;
     }
 
-    List<RecallFlag> recalls(Session session) {
-        return cache.get(session, RECALLS, List.of(), () -> List.copyOf(readModelQueries.recallsInForce(session)));
+    List<RecallFlag> recalls() {
+        return cache.get(RECALLS, List.of(), () -> List.copyOf(readModelQueries.recallsInForce()));
     }
 }

@@ -7,6 +7,7 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.PastSheet;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductVersionRepository;
 import com.jitrace.app.goods.context.LabelAddress.Selector;
 import com.jitrace.app.goods.translation.BrandPhraseRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Finds the electronic label of a vintage or lot. A product keeps its GTIN when its recipe changes, so a label comes from the version that described those goods. */
 @ApplicationScoped
@@ -69,6 +69,8 @@ public class ElectronicLabels {
     private final PackCalls calls;
     private final BrandPhraseRepository brandPhraseRepository;
     private final Clock clock;
+    private final ProductVersionRepository productVersionRepository;
+    private final ReleasedItemQueries releasedItemQueries;
 
     @Inject
     ElectronicLabels(
@@ -78,7 +80,9 @@ public class ElectronicLabels {
             ContextFacts facts,
             PackCalls calls,
             BrandPhraseRepository brandPhraseRepository,
-            Clock clock) {
+            Clock clock,
+            ProductVersionRepository productVersionRepository,
+            ReleasedItemQueries releasedItemQueries) {
         this.databases = databases;
         this.catalogue = catalogue;
         this.contexts = contexts;
@@ -86,6 +90,8 @@ public class ElectronicLabels {
         this.calls = calls;
         this.brandPhraseRepository = brandPhraseRepository;
         this.clock = clock;
+        this.productVersionRepository = productVersionRepository;
+        this.releasedItemQueries = releasedItemQueries;
     }
 
     /** @param wanted the reader's languages, best first */
@@ -99,7 +105,7 @@ public class ElectronicLabels {
     private Editions find(OrganisationId brand, Product product, LabelAddress asked, List<Locale> wanted) {
         List<Edition> all = new ArrayList<>();
         for (PastSheet past :
-                databases.read(brand, session -> PastSheet.withDistinctAttributes(session, product.id()))) {
+                databases.readOnly(brand, () -> productVersionRepository.withDistinctAttributes(product.id()))) {
             edition(brand, product, past, wanted)
                     .filter(one -> all.stream().noneMatch(one::isSameAs))
                     .ifPresent(all::add);
@@ -110,31 +116,31 @@ public class ElectronicLabels {
                 all.stream().filter(one -> one.address().equals(asked)).findFirst();
             case LOT, VERSION ->
                 databases
-                        .read(brand, session -> sheet(session, product, asked))
+                        .readOnly(brand, () -> sheet(product, asked))
                         .flatMap(past -> edition(brand, product, past, wanted))
                         .flatMap(then -> all.stream().filter(then::isSameAs).findFirst());
         };
         return new Editions(asked, meant, List.copyOf(all));
     }
 
-    private Optional<PastSheet> sheet(Session session, Product product, LabelAddress asked) {
+    private Optional<PastSheet> sheet(Product product, LabelAddress asked) {
         if (asked.by() == Selector.VERSION) {
             return Optional.of(asked.value())
                     .filter(digits -> digits.matches("[0-9]{1,9}"))
-                    .flatMap(digits -> PastSheet.numbered(session, product.id(), Integer.parseInt(digits)));
+                    .flatMap(digits -> productVersionRepository.sheetNumbered(product.id(), Integer.parseInt(digits)));
         }
         // nothing says which recipe a lot has until its first item is released
-        return facts.lot(session, product.id(), asked.value())
-                .flatMap(lot -> ReleasedItemQueries.firstOfLot(session, lot.id()))
-                .flatMap(time -> PastSheet.at(session, product.id(), time));
+        return facts.lot(product.id(), asked.value())
+                .flatMap(lot -> releasedItemQueries.firstOfLot(lot.id()))
+                .flatMap(time -> productVersionRepository.sheetAt(product.id(), time));
     }
 
     private Optional<Edition> edition(OrganisationId brand, Product product, PastSheet past, List<Locale> wanted) {
-        List<PackItem> items = databases.read(
-                brand,
-                session -> contexts.ofProduct(session, product.id(), product.gtin(), past.sheet(), clock.instant()));
+        List<PackItem> items = databases.readOnly(
+                brand, () -> contexts.ofProduct(product.id(), product.gtin(), past.sheet(), clock.instant()));
         List<Optional<List<ShownSection>>> answers = items.stream()
-                .map(item -> calls.electronicLabel(item.translatedBy(values -> brandPhraseRepository.of(brand, values)), wanted))
+                .map(item -> calls.electronicLabel(
+                        item.translatedBy(values -> brandPhraseRepository.of(brand, values)), wanted))
                 .toList();
         List<Optional<String>> vintages =
                 items.stream().map(calls::labelVintage).toList();

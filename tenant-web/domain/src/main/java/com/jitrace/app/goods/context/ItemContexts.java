@@ -12,6 +12,8 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Owner;
@@ -41,7 +43,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Makes the contexts of items for a brand's enabled packs, in a session of its database. Items that no such pack concerns are left out, at no cost. */
 @ApplicationScoped
@@ -50,58 +51,72 @@ public class ItemContexts {
     private final ContextFacts facts;
     private final Partners partners;
     private final List<PassportValues> passports;
+    private final PartnershipRepository partnershipRepository;
+    private final OpeningRepository openingRepository;
+    private final SharedJourneys sharedJourneys;
+    private final UnitRepository unitRepository;
 
     @Inject
-    ItemContexts(EnabledPacks packs, ContextFacts facts, Partners partners, @Any Instance<PassportValues> passports) {
+    ItemContexts(
+            EnabledPacks packs,
+            ContextFacts facts,
+            Partners partners,
+            @Any Instance<PassportValues> passports,
+            PartnershipRepository partnershipRepository,
+            OpeningRepository openingRepository,
+            SharedJourneys sharedJourneys,
+            UnitRepository unitRepository) {
         this.packs = packs;
         this.facts = facts;
         this.partners = partners;
         this.passports = passports.stream().toList();
+        this.partnershipRepository = partnershipRepository;
+        this.openingRepository = openingRepository;
+        this.sharedJourneys = sharedJourneys;
+        this.unitRepository = unitRepository;
     }
 
-    public BrandPacks packs(Session session) {
-        return packs.of(session);
+    public BrandPacks packs() {
+        return packs.of();
     }
 
     /** The own rules that judge this step. */
-    public OwnRules ownRules(Session session, ItemEvent step) {
-        return packs.ownAt(session, step.leafIndex());
+    public OwnRules ownRules(ItemEvent step) {
+        return packs.ownAt(step.leafIndex());
     }
 
     /** The countries in a party's authorisations. */
-    public Set<String> markets(Session session, String party, Instant at) {
-        return party.isEmpty() ? Set.of() : facts.markets(session, party, at.toEpochMilli());
+    public Set<String> markets(String party, Instant at) {
+        return party.isEmpty() ? Set.of() : facts.markets(party, at.toEpochMilli());
     }
 
     /** @param spans ascending and disjoint */
-    public List<ItemGroup> of(Session session, ContextQuery query, String ref, List<Run.Span> spans) {
+    public List<ItemGroup> of(ContextQuery query, String ref, List<Run.Span> spans) {
         return batch(
-                        session,
                         query,
                         ref,
                         new Run.Span(spans.getFirst().first(), spans.getLast().last()))
-                .map(batch -> batch.groups(new SharedJourneys(session).of(ref, spans, batch.cuts())))
+                .map(batch -> batch.groups(sharedJourneys.of(ref, spans, batch.cuts())))
                 .orElse(List.of());
     }
 
     /** The items of a step as they were right after it, with their present lot and recalls; without those for which it was corrected. */
-    public List<ItemGroup> after(Session session, ContextQuery query, ItemEvent step) {
-        return batch(session, query, step.ref(), new Run.Span(step.first(), step.last()))
-                .map(batch -> batch.groups(leftBy(step, new SharedJourneys(session).upTo(step, batch.cuts()))))
+    public List<ItemGroup> after(ContextQuery query, ItemEvent step) {
+        return batch(query, step.ref(), new Run.Span(step.first(), step.last()))
+                .map(batch -> batch.groups(leftBy(step, sharedJourneys.upTo(step, batch.cuts()))))
                 .orElse(List.of());
     }
 
     /** The same for many steps. Those of single items, such as a till's sales, share their queries. */
-    public Map<ItemEvent.Id, List<ItemGroup>> after(
-            Session session, Function<ItemEvent, ContextQuery> queries, List<ItemEvent> steps) {
+    public Map<ItemEvent.Id, List<ItemGroup>> after(Function<ItemEvent, ContextQuery> queries, List<ItemEvent> steps) {
         Map<ItemEvent.Id, List<ItemGroup>> groups = new HashMap<>();
         Map<ItemEvent.Id, OfBatch> batches = new HashMap<>();
         Map<String, List<ItemEvent>> single = new HashMap<>();
         for (ItemEvent step : steps) {
             if (step.first() < step.last()) {
-                groups.put(step.id(), after(session, queries.apply(step), step));
+                groups.put(step.id(), after(queries.apply(step), step));
             } else {
-                batch(session, queries.apply(step), step.ref(), new Run.Span(step.first(), step.last()))
+                batch(queries.apply(step), step.ref(), new Run.Span(step.first(), step.last()))
                         .ifPresent(batch -> {
                             batches.put(step.id(), batch);
                             single.computeIfAbsent(step.ref(), ref -> new ArrayList<>())
@@ -110,11 +125,9 @@ public class ItemContexts {
             }
         }
         for (List<ItemEvent> some : single.values()) {
-            Map<ItemEvent.Id, List<SharedJourney>> journeys = new SharedJourneys(session).upTo(some, Set.of());
+            Map<ItemEvent.Id, List<SharedJourney>> journeys = sharedJourneys.upTo(some, Set.of());
             PastSteps past = pastSteps(
-                    session,
-                    queries.apply(some.getFirst()),
-                    journeys.values().stream().flatMap(List::stream));
+                    queries.apply(some.getFirst()), journeys.values().stream().flatMap(List::stream));
             some.forEach(step -> groups.put(
                     step.id(),
                     Objects.requireNonNull(batches.get(step.id()))
@@ -136,9 +149,10 @@ public class ItemContexts {
                 .toList();
     }
 
-    private PastSteps pastSteps(Session session, ContextQuery query, Stream<SharedJourney> journeys) {
+    private PastSteps pastSteps(ContextQuery query, Stream<SharedJourney> journeys) {
         return new PastSteps(
-                session,
+                partnershipRepository,
+                openingRepository,
                 query,
                 journeys.flatMap(journey -> journey.events().stream())
                         .distinct()
@@ -147,8 +161,8 @@ public class ItemContexts {
     }
 
     /** A product without any item. */
-    public List<PackItem> ofProduct(Session session, String productId, String gtin, ProductData sheet, Instant now) {
-        return packs.of(session).enabledFor(sheet.attributes()).stream()
+    public List<PackItem> ofProduct(String productId, String gtin, ProductData sheet, Instant now) {
+        return packs.of().enabledFor(sheet.attributes()).stream()
                 .map(enabled -> new PackItem(
                         enabled,
                         new ItemContext(
@@ -157,7 +171,7 @@ public class ItemContexts {
                                 ItemContext.Status.ISSUED,
                                 Set.of(),
                                 List.of(),
-                                passport(session, enabled, productId, Optional.empty()),
+                                passport(enabled, productId, Optional.empty()),
                                 enabled.settings(),
                                 now,
                                 TimeZones.day(now.toEpochMilli(), ""))))
@@ -165,10 +179,8 @@ public class ItemContexts {
     }
 
     /** All attributes of a product's lot, by {@code pack.attribute}. */
-    public Map<String, String> lotValues(Session session, String productId, String label) {
-        return facts.lot(session, productId, label)
-                .map(ProductionLot::attributes)
-                .orElse(Map.of());
+    public Map<String, String> lotValues(String productId, String label) {
+        return facts.lot(productId, label).map(ProductionLot::attributes).orElse(Map.of());
     }
 
     /** @param stored as the read model has it */
@@ -194,36 +206,33 @@ public class ItemContexts {
                 gtin, sheet.name(), enabled.pack().productFields().values(sheet.attributes()));
     }
 
-    private Map<String, String> passport(Session session, EnabledPack enabled, String productId, Optional<String> lot) {
+    private Map<String, String> passport(EnabledPack enabled, String productId, Optional<String> lot) {
         Map<String, String> values = new HashMap<>();
-        passports.forEach(
-                source -> values.putAll(source.common(session, enabled.pack().id(), productId, lot)));
+        passports.forEach(source -> values.putAll(source.common(enabled.pack().id(), productId, lot)));
         return values;
     }
 
-    private Optional<OfBatch> batch(Session session, ContextQuery query, String ref, Run.Span all) {
-        BrandPacks brand = packs.of(session);
+    private Optional<OfBatch> batch(ContextQuery query, String ref, Run.Span all) {
+        BrandPacks brand = packs.of();
         return brand.enabled().isEmpty() && query.own().isEmpty()
                 ? Optional.empty()
-                : facts.product(session, ref)
-                        .map(product -> new OfBatch(
-                                session, query, ref, all, product, concerned(session, query, brand, product)))
+                : facts.product(ref)
+                        .map(product -> new OfBatch(query, ref, all, product, concerned(query, brand, product)))
                         .filter(batch -> !batch.enabled.isEmpty());
     }
 
     /** For rules a pack's passport also marks a product as one of its industry, so that empty product fields switch no stop off. */
-    private List<EnabledPack> concerned(
-            Session session, ContextQuery query, BrandPacks brand, ContextFacts.Described product) {
+    private List<EnabledPack> concerned(ContextQuery query, BrandPacks brand, ContextFacts.Described product) {
         return Stream.concat(brand.enabled().stream(), query.own().map(OwnRules::enabled).stream())
                 .filter(one -> one.pack().concerns(product.sheet().attributes())
                         || (query.purpose() == ContextQuery.Purpose.RULES
-                                && !passport(session, one, product.product().id(), Optional.empty())
+                                && !passport(one, product.product().id(), Optional.empty())
                                         .isEmpty()))
                 .toList();
     }
 
     private final class OfBatch {
-        private final Session session;
+
         private final ContextQuery query;
         private final String ref;
         private final ContextFacts.Described described;
@@ -232,13 +241,12 @@ public class ItemContexts {
         private final Map<String, Map<Integer, Map<String, String>>> ownPassports = new HashMap<>();
 
         OfBatch(
-                Session session,
                 ContextQuery query,
                 String ref,
                 Run.Span all,
                 ContextFacts.Described described,
                 List<EnabledPack> enabled) {
-            this.session = session;
+
             this.query = query;
             this.ref = ref;
             this.described = described;
@@ -246,7 +254,7 @@ public class ItemContexts {
             this.files = query.own().map(own -> facts.files(own, ref, all)).orElse(FileFacts.NONE);
             for (EnabledPack one : enabled) {
                 passports.forEach(source -> ownPassports.put(
-                        one.pack().id(), source.individual(session, one.pack().id(), ref, all.first(), all.last())));
+                        one.pack().id(), source.individual(one.pack().id(), ref, all.first(), all.last())));
             }
         }
 
@@ -257,7 +265,7 @@ public class ItemContexts {
                             ownPassports.values().stream()
                                     .flatMap(items -> items.keySet().stream())
                                     .flatMap(index -> Stream.of(index, index + 1)),
-                            facts.recalls(session).stream()
+                            facts.recalls().stream()
                                     .map(RecallFlag::target)
                                     .filter(target -> target.scope().equals("items")
                                             && target.target().equals(ref))
@@ -267,7 +275,7 @@ public class ItemContexts {
         }
 
         List<ItemGroup> groups(List<SharedJourney> journeys) {
-            return groups(journeys, pastSteps(session, query, journeys.stream()));
+            return groups(journeys, pastSteps(query, journeys.stream()));
         }
 
         List<ItemGroup> groups(List<SharedJourney> journeys, PastSteps steps) {
@@ -308,15 +316,15 @@ public class ItemContexts {
 
         private Optional<ProductionLot> storedLot(ItemState state) {
             return query.releaseLot().isEmpty()
-                    ? facts.lot(session, state.lot())
-                    : facts.lot(session, described.product().id(), query.releaseLot());
+                    ? facts.lot(state.lot())
+                    : facts.lot(described.product().id(), query.releaseLot());
         }
 
         private ItemContext context(EnabledPack pack, SharedJourney journey, PastSteps steps) {
             Product product = described.product();
             ItemState state = journey.run().state();
             Optional<ProductionLot> lot = storedLot(state);
-            Map<String, String> passport = passport(session, pack, product.id(), lot.map(ProductionLot::id));
+            Map<String, String> passport = passport(pack, product.id(), lot.map(ProductionLot::id));
             passport.putAll(ownPassports
                     .getOrDefault(pack.pack().id(), Map.of())
                     .getOrDefault(journey.run().first(), Map.of()));
@@ -329,7 +337,7 @@ public class ItemContexts {
                             pack,
                             product.gtin(),
                             query.purpose() == ContextQuery.Purpose.CONSUMER
-                                    ? facts.asReleased(session, described, journey.events())
+                                    ? facts.asReleased(described, journey.events())
                                     : described.sheet()),
                     lot(pack, lot),
                     status(state.status()),
@@ -362,7 +370,7 @@ public class ItemContexts {
             Optional<Owner> owner = Owner.of(journey.events());
             owner.ifPresent(known -> flags.add(ItemContext.Flag.OWNED));
             owner.filter(Owner::stolen).ifPresent(known -> flags.add(ItemContext.Flag.STOLEN));
-            if (facts.recalls(session).stream().anyMatch(recall -> concerns(recall, journey.run()))) {
+            if (facts.recalls().stream().anyMatch(recall -> concerns(recall, journey.run()))) {
                 flags.add(ItemContext.Flag.RECALLED);
             }
             return flags;
@@ -370,10 +378,8 @@ public class ItemContexts {
 
         private boolean concerns(RecallFlag recall, Run run) {
             return recall.target().scope().equals("unit")
-                    ? new UnitRepository(session)
-                            .around(run.state().unit()).stream()
-                                    .anyMatch(unit ->
-                                            unit.id().equals(recall.target().target()))
+                    ? unitRepository.around(run.state().unit()).stream()
+                            .anyMatch(unit -> unit.id().equals(recall.target().target()))
                     : recall.concerns(described.product().id(), ref, run);
         }
     }

@@ -2,7 +2,9 @@ package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.spi.BusinessStep;
@@ -13,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Turns events into the steps that a pack sees, with their cities and its own values. */
 final class PastSteps {
@@ -24,7 +25,12 @@ final class PastSteps {
     private final Map<String, String> names = new HashMap<>();
     private final Map<List<Object>, ProcessStep> made = new HashMap<>();
 
-    PastSteps(Session session, ContextQuery query, List<ItemEvent> events, Partners partners) {
+    PastSteps(
+            PartnershipRepository partnershipRepository,
+            OpeningRepository openingRepository,
+            ContextQuery query,
+            List<ItemEvent> events,
+            Partners partners) {
         this.query = query;
         List<String> commitments = events.stream()
                 .flatMap(event -> Stream.of(event.opening(), event.doc()))
@@ -32,9 +38,8 @@ final class PastSteps {
                 .distinct()
                 .toList();
         for (int from = 0; from < commitments.size(); from += OPENINGS_PER_QUERY_MAX) {
-            Opening.read(
-                            session,
-                            commitments.subList(from, Math.min(commitments.size(), from + OPENINGS_PER_QUERY_MAX)))
+            openingRepository
+                    .findAll(commitments.subList(from, Math.min(commitments.size(), from + OPENINGS_PER_QUERY_MAX)))
                     .forEach(opening -> openings.put(opening.commitment(), opening));
         }
         if (query.purpose() == ContextQuery.Purpose.REPORT) {
@@ -43,7 +48,7 @@ final class PastSteps {
                     .flatMap(event -> Stream.of(event.author(), event.toParty()))
                     .filter(party -> !party.isEmpty())
                     .forEach(party -> names.computeIfAbsent(
-                            party, id -> partners.name(session, id).orElse("")));
+                            party, id -> partnershipRepository.nameOf(id).orElse("")));
         }
     }
 

@@ -59,9 +59,8 @@ public class ProductLabels {
 
     private List<PackItem> items(OrganisationId brand, String gtin) {
         Optional<Product> product = catalogue.withGtin(brand, gtin);
-        return product.map(known -> databases.read(
-                        brand,
-                        session -> contexts.ofProduct(session, known.id(), gtin, known.sheet(), clock.instant())))
+        return product.map(known -> databases.readOnly(
+                        brand, () -> contexts.ofProduct(known.id(), gtin, known.sheet(), clock.instant())))
                 .orElse(List.of());
     }
 }

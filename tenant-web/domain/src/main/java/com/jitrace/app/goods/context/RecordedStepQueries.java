@@ -2,18 +2,20 @@ package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.document.SealedStep;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.SharedJourneys;
 import com.jitrace.spi.packfile.StepDefinition;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** The certified steps of one item with their values, in a session of its brand's database. */
 public final class RecordedStepQueries {
@@ -25,17 +27,17 @@ public final class RecordedStepQueries {
     private final SharedJourneys.SharedJourney journey;
     private final Map<String, Opening> openings;
 
-    public RecordedStepQueries(Session session, String ref, int index) {
-        this.journey = new SharedJourneys(session)
+    public RecordedStepQueries(
+            OpeningRepository openingRepository, SharedJourneys sharedJourneys, String ref, int index) {
+        this.journey = sharedJourneys
                 .of(ref, List.of(new Run.Span(index, index)), Set.of())
                 .getFirst();
         this.openings =
-                Opening.read(
-                                session,
-                                journey.events().stream()
-                                        .map(ItemEvent::doc)
-                                        .filter(doc -> !doc.isEmpty())
-                                        .toList())
+                openingRepository
+                        .findAll(journey.events().stream()
+                                .map(ItemEvent::doc)
+                                .filter(doc -> !doc.isEmpty())
+                                .toList())
                         .stream()
                         .collect(Collectors.toMap(Opening::commitment, opening -> opening));
     }
@@ -61,5 +63,22 @@ public final class RecordedStepQueries {
             }
         }
         return Optional.empty();
+    }
+
+    /** Holds what each {@link RecordedStepQueries} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final OpeningRepository openingRepository;
+        private final SharedJourneys sharedJourneys;
+
+        @Inject
+        Factory(OpeningRepository openingRepository, SharedJourneys sharedJourneys) {
+            this.openingRepository = openingRepository;
+            this.sharedJourneys = sharedJourneys;
+        }
+
+        public RecordedStepQueries create(String ref, int index) {
+            return new RecordedStepQueries(openingRepository, sharedJourneys, ref, index);
+        }
     }
 }

@@ -5,9 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
@@ -22,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** What an organisation holds, expects and has sent, according to the chain. */
 @ApplicationScoped
@@ -74,22 +71,32 @@ public class GoodsAtHand {
     private final Organisations organisations;
     private final ReadModelQueries readModelQueries;
     private final UnitLabelRepository unitLabelRepository;
+    private final CustodyQueries custodyQueries;
+    private final UnitRepository unitRepository;
 
     @Inject
-    GoodsAtHand(UnitOfWork unitOfWork, Organisations organisations, ReadModelQueries readModelQueries, UnitLabelRepository unitLabelRepository) {
+    GoodsAtHand(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            ReadModelQueries readModelQueries,
+            UnitLabelRepository unitLabelRepository,
+            CustodyQueries custodyQueries,
+            UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.unitLabelRepository = unitLabelRepository;
+        this.custodyQueries = custodyQueries;
+        this.unitRepository = unitRepository;
     }
 
     /** Goods that this organisation holds, sorted by place. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<Lot> stock(int offset) {
         List<String> own = parties();
-        return unitOfWork.inOwnDatabase(
-                session -> readModelQueries.held(session, own, ReadModelQueries.Side.IN_STOCK, offset, ROWS_MAX).stream()
-                        .map(row -> lot(session, row))
+        return unitOfWork.inTransaction(
+                () -> readModelQueries.held(own, ReadModelQueries.Side.IN_STOCK, offset, ROWS_MAX).stream()
+                        .map(row -> lot(row))
                         .sorted(Comparator.comparing(Lot::place)
                                 .thenComparing(Lot::ref)
                                 .thenComparing(Lot::first))
@@ -100,9 +107,9 @@ public class GoodsAtHand {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<Lot> incoming(int offset) {
         List<String> own = parties();
-        return unitOfWork.inOwnDatabase(
-                session -> readModelQueries.held(session, own, ReadModelQueries.Side.INCOMING, offset, ROWS_MAX).stream()
-                        .map(row -> lot(session, row))
+        return unitOfWork.inTransaction(
+                () -> readModelQueries.held(own, ReadModelQueries.Side.INCOMING, offset, ROWS_MAX).stream()
+                        .map(row -> lot(row))
                         .toList());
     }
 
@@ -110,50 +117,46 @@ public class GoodsAtHand {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<UnderWay> underWay(int offset) {
         List<String> own = parties();
-        return unitOfWork.inOwnDatabase(
-                session -> readModelQueries.held(session, own, ReadModelQueries.Side.SENT, offset, ROWS_MAX).stream()
-                        .map(row -> underWay(session, row))
+        return unitOfWork.inTransaction(
+                () -> readModelQueries.held(own, ReadModelQueries.Side.SENT, offset, ROWS_MAX).stream()
+                        .map(row -> underWay(row))
                         .toList());
     }
 
-    private UnderWay underWay(Session session, ItemRun row) {
-        long since = readModelQueries.journey(session, row.ref(), row.run().first()).stream()
+    private UnderWay underWay(ItemRun row) {
+        long since = readModelQueries.journey(row.ref(), row.run().first()).stream()
                 .filter(event -> event.act().equals("ship"))
                 .mapToLong(event -> event.blockTime())
                 .max()
                 .orElse(0);
-        TransitTime time = new TransitTime(Sql.of(
-                        "SELECT MAX(usual_millis) FROM rm_holding WHERE ?",
-                        GoodsGroup.of(row.ref(), row.run().state()).condition())
-                .number(session));
+        TransitTime time = new TransitTime(
+                custodyQueries.usualTransitMillis(row.ref(), row.run().state()));
         return new UnderWay(
-                lot(session, row),
-                row.run().state().addressee(),
-                since,
-                since > 0 && unitOfWork.now() > time.due(since));
+                lot(row), row.run().state().addressee(), since, since > 0 && unitOfWork.now() > time.due(since));
     }
 
     /** A unit by its id or SSCC. Units that this organisation may not see give the same empty answer as units that do not exist. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public Optional<UnitView> unit(String named) {
         HashSet<String> own = new HashSet<>(parties());
-        return unitOfWork.inOwnDatabase(session -> unitLabelRepository.unit(session, named)
-                .flatMap(id -> new UnitRepository(session).find(id))
-                .filter(unit -> UnitLabelRepository.concerns(session, unit, own))
+        return unitOfWork.inTransaction(() -> unitLabelRepository
+                .unit(named)
+                .flatMap(id -> unitRepository.find(id))
+                .filter(unit -> unitLabelRepository.concerns(unit, own))
                 .map(unit -> new UnitView(
                         unit,
-                        unitLabelRepository.sscc(session, unit.id()).orElse(""),
-                        new UnitRepository(session)
-                                .contents(unit.id()).stream()
-                                        .map(row -> lot(session, row))
-                                        .toList(),
-                        new UnitRepository(session)
-                                .inside(unit.id()).stream().map(PackedUnit::id).toList(),
-                        new UnitRepository(session).journey(unit.id()),
-                        new UnitRepository(session).regions(unit.id()))));
+                        unitLabelRepository.sscc(unit.id()).orElse(""),
+                        unitRepository.contents(unit.id()).stream()
+                                .map(row -> lot(row))
+                                .toList(),
+                        unitRepository.inside(unit.id()).stream()
+                                .map(PackedUnit::id)
+                                .toList(),
+                        unitRepository.journey(unit.id()),
+                        unitRepository.regions(unit.id()))));
     }
 
-    private Lot lot(Session session, ItemRun row) {
+    private Lot lot(ItemRun row) {
         ItemState state = row.run().state();
         return new Lot(
                 row.ref(),
@@ -162,7 +165,9 @@ public class GoodsAtHand {
                 state.status(),
                 state.place(),
                 state.unit(),
-                state.unit().isEmpty() ? "" : unitLabelRepository.sscc(session, state.unit()).orElse(""));
+                state.unit().isEmpty()
+                        ? ""
+                        : unitLabelRepository.sscc(state.unit()).orElse(""));
     }
 
     private OrganisationId self() {

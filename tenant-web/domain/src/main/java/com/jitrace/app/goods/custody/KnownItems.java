@@ -58,12 +58,12 @@ public class KnownItems {
                 .findBatch(ref)
                 .filter(batch -> index >= 0 && index < batch.batchCount())
                 .flatMap(batch -> databases
-                        .of(self, session -> {
-                            ItemState state = readModelQueries.state(session, batch.ref(), index);
+                        .inTransaction(self, () -> {
+                            ItemState state = readModelQueries.state(batch.ref(), index);
                             return state.status().isEmpty()
                                     ? Optional.<KnownItem>empty()
                                     : Optional.of(
-                                            new KnownItem(state, readModelQueries.journey(session, batch.ref(), index), false));
+                                            new KnownItem(state, readModelQueries.journey(batch.ref(), index), false));
                         })
                         .map(known ->
                                 new KnownItem(known.state(), known.journey(), recalled.isRecalled(batch, index))));

@@ -80,8 +80,8 @@ public class NotingAttempts {
                         .toList(),
                 Duration.ofMillis(clock.millis()).toDays());
         if (!attempt.items().isEmpty() || !attempt.units().isEmpty()) {
-            databases.of(self, session -> {
-                events.publish(session, attempt);
+            databases.inTransaction(self, () -> {
+                events.publish(attempt);
                 return true;
             });
         }

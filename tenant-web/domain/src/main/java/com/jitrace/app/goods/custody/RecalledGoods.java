@@ -12,7 +12,6 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
@@ -20,7 +19,6 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunRepository;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -29,7 +27,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /**
  * Finds the recalled goods that an organisation holds or expects, with the reason and the remedy. It reads the brand's read model, because only the
@@ -71,6 +68,8 @@ public class RecalledGoods {
     private final VisibleCodes visibleCodes;
     private final ReadModelQueries readModelQueries;
     private final DocumentRepository documentRepository;
+    private final CustodyQueries custodyQueries;
+    private final UnitRepository unitRepository;
 
     @Inject
     RecalledGoods(
@@ -78,12 +77,16 @@ public class RecalledGoods {
             Organisations organisations,
             VisibleCodes visibleCodes,
             ReadModelQueries readModelQueries,
-            DocumentRepository documentRepository) {
+            DocumentRepository documentRepository,
+            CustodyQueries custodyQueries,
+            UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.visibleCodes = visibleCodes;
         this.readModelQueries = readModelQueries;
         this.documentRepository = documentRepository;
+        this.custodyQueries = custodyQueries;
+        this.unitRepository = unitRepository;
     }
 
     /** The recalled goods that the signed-in organisation holds or expects, without its own products, whose recalls it decided itself. */
@@ -102,18 +105,18 @@ public class RecalledGoods {
             if (!hasRecalls(party.tenant())) {
                 continue;
             }
-            List<Hull> hulls = unitOfWork.inDatabaseOf(self, session -> hulls(session, party.id())).stream()
+            List<Hull> hulls = unitOfWork.inDatabaseOf(self, () -> custodyQueries.hulls(party.id())).stream()
                     .flatMap(items -> hull(self, items).stream())
                     .toList();
             List<Flagged> flagged = flagged(party.tenant(), hulls);
-            all.addAll(unitOfWork.inDatabaseOf(self, session -> held(session, party.id(), flagged)));
+            all.addAll(unitOfWork.inDatabaseOf(self, () -> held(party.id(), flagged)));
         }
         return all;
     }
 
     private boolean hasRecalls(OrganisationId brand) {
         return unitOfWork.readDatabaseOf(
-                brand, session -> !readModelQueries.recallsInForce(session).isEmpty());
+                brand, () -> !readModelQueries.recallsInForce().isEmpty());
     }
 
     /** The recalled items of a share; the caller has checked that the organisation holds them. */
@@ -145,15 +148,6 @@ public class RecalledGoods {
                 .isEmpty();
     }
 
-    private static List<BatchItems> hulls(Session session, String party) {
-        return new RunRepository(session)
-                .bounds(Sql.of(
-                        "r.addressee = '' AND r.custodian = ? OR r.addressee > '' AND (r.custodian = ? OR r.addressee = ?)",
-                        party,
-                        party,
-                        party));
-    }
-
     private Optional<Hull> hull(OrganisationId self, BatchItems items) {
         Run.Span span = new Run.Span(
                 items.ranges().ranges().get(0).first(), items.ranges().last());
@@ -163,12 +157,12 @@ public class RecalledGoods {
     private List<Flagged> flagged(OrganisationId brand, List<Hull> hulls) {
         return hulls.isEmpty()
                 ? List.of()
-                : unitOfWork.readDatabaseOf(brand, session -> {
+                : unitOfWork.readDatabaseOf(brand, () -> {
                     List<Flagged> all = new ArrayList<>();
-                    for (RecallFlag flag : readModelQueries.recallsInForce(session)) {
-                        Words words = words(session, flag);
+                    for (RecallFlag flag : readModelQueries.recallsInForce()) {
+                        Words words = words(flag);
                         for (Hull hull : hulls) {
-                            spans(session, flag.target(), hull.batch()).stream()
+                            spans(flag.target(), hull.batch()).stream()
                                     .flatMap(span -> span.and(hull.span()).stream())
                                     .forEach(span -> all.add(new Flagged(hull, span, words)));
                         }
@@ -196,9 +190,9 @@ public class RecalledGoods {
         return merged;
     }
 
-    private Words words(Session session, RecallFlag flag) {
+    private Words words(RecallFlag flag) {
         return documentRepository
-                .document(session, flag.doc())
+                .document(flag.doc())
                 .map(notice -> new Words(unended(notice.text("reason")), notice.text("remedy")))
                 .orElseGet(() -> new Words(flag.reason(), ""));
     }
@@ -209,7 +203,7 @@ public class RecalledGoods {
     }
 
     /** The items of a batch that a recall covers; call it in the brand's database. */
-    private List<Run.Span> spans(Session session, RecallFlag.Target target, IssuedBatch batch) {
+    private List<Run.Span> spans(RecallFlag.Target target, IssuedBatch batch) {
         Run.Span whole = new Run.Span(0, batch.batchCount() - 1);
         return switch (target.scope()) {
             case "product" -> target.target().equals(batch.productId()) ? List.of(whole) : List.of();
@@ -217,8 +211,8 @@ public class RecalledGoods {
                 target.target().equals(batch.ref())
                         ? List.of(new Run.Span(target.first(), Math.min(target.last(), whole.last())))
                         : List.of();
-            case "lot" -> spans(readModelQueries.madeIn(session, target.target()), batch);
-            default -> spans(new UnitRepository(session).contents(target.target()), batch);
+            case "lot" -> spans(readModelQueries.madeIn(target.target()), batch);
+            default -> spans(unitRepository.contents(target.target()), batch);
         };
     }
 
@@ -229,12 +223,12 @@ public class RecalledGoods {
                 .toList();
     }
 
-    private List<Recalled> held(Session session, String party, List<Flagged> flagged) {
+    private List<Recalled> held(String party, List<Flagged> flagged) {
         List<Recalled> all = new ArrayList<>();
         for (Flagged flag : flagged) {
             String ref = flag.hull().batch().ref();
             for (Run run :
-                    readModelQueries.runs(session, ref, flag.span().first(), flag.span().last())) {
+                    readModelQueries.runs(ref, flag.span().first(), flag.span().last())) {
                 ItemState state = run.state();
                 if (state.custodian().equals(party) || state.addressee().equals(party)) {
                     Run.Span both = run.span().and(flag.span()).orElseThrow();

@@ -13,7 +13,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Copies a report about a delivery to the other side. A sender's database accepts only reports about goods that it shipped according to its own read model; until then it is tried again. */
 @ApplicationScoped
@@ -22,13 +21,20 @@ class CopyingReports implements Subscriber {
     private final Organisations organisations;
     private final ReadModelQueries readModelQueries;
     private final Events events;
+    private final DeliveryReportRepository deliveryReportRepository;
 
     @Inject
-    CopyingReports(Databases databases, Organisations organisations, ReadModelQueries readModelQueries, Events events) {
+    CopyingReports(
+            Databases databases,
+            Organisations organisations,
+            ReadModelQueries readModelQueries,
+            Events events,
+            DeliveryReportRepository deliveryReportRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.events = events;
+        this.deliveryReportRepository = deliveryReportRepository;
     }
 
     @Override
@@ -45,19 +51,19 @@ class CopyingReports implements Subscriber {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         String id = event.as(DeliveryReportChanged.class).report();
         DeliveryReport report = databases
-                .of(organisation, session -> new DeliveryReportRepository(session).find(id))
+                .inTransaction(organisation, () -> deliveryReportRepository.find(id))
                 .orElseThrow();
         // a party without an organisation on this platform can read only the chain
         Optional<Party> partner = organisations.partyById(report.partner());
-        if (partner.isPresent() && !databases.of(partner.get().organisation(), session -> take(session, report))) {
+        if (partner.isPresent() && !databases.inTransaction(partner.get().organisation(), () -> take(report))) {
             return Result.TRY_LATER;
         }
         return Result.DONE;
     }
 
     /** Stores the report in the other side's database; call it in a transaction there. */
-    private boolean take(Session session, DeliveryReport report) {
-        Optional<DeliveryReport> known = new DeliveryReportRepository(session).find(report.id());
+    private boolean take(DeliveryReport report) {
+        Optional<DeliveryReport> known = deliveryReportRepository.find(report.id());
         if (known.isPresent()) {
             known.get().learn(report);
             return true;
@@ -65,21 +71,20 @@ class CopyingReports implements Subscriber {
         DeliveryReport.Subject subject = report.subject();
         Pieces.Stretch pieces = subject.pieces();
         boolean sent = !report.isByUs()
-                && !readModelQueries.handled(session, pieces.ref(), pieces.span(), Set.of(subject.sender()))
+                && !readModelQueries
+                        .handled(pieces.ref(), pieces.span(), Set.of(subject.sender()))
                         .isEmpty();
         if (sent) {
             DeliveryReport copy = report.forSender();
             copy.learn(report);
-            session.persist(copy);
-            events.publish(
-                    session,
-                    new DeliveryReportReceived(
-                            report.id(),
-                            subject.kind().name(),
-                            subject.receiver(),
-                            pieces.ref(),
-                            pieces.span().first(),
-                            pieces.span().last()));
+            deliveryReportRepository.insert(copy);
+            events.publish(new DeliveryReportReceived(
+                    report.id(),
+                    subject.kind().name(),
+                    subject.receiver(),
+                    pieces.ref(),
+                    pieces.span().first(),
+                    pieces.span().last()));
         }
         return sent;
     }

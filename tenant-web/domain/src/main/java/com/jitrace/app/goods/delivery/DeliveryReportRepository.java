@@ -4,6 +4,8 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,12 +13,23 @@ import java.util.function.Predicate;
 import org.hibernate.Session;
 
 /** Queries on the reports about an organisation's deliveries, in the caller's transaction. */
-record DeliveryReportRepository(Session session) {
+@Dependent
+class DeliveryReportRepository {
+    private static final Sql HAS_OPEN_REPORT =
+            Sql.of("SELECT EXISTS (SELECT 1 FROM delivery_report WHERE ended = '' AND kind = 'DAMAGED')");
+
     /** Most reports on one page, for open and closed ones each. */
     static final int ROWS_MAX = 200;
 
     /** The last shipment of some pieces. */
     record Shipment(ItemEvent entry, Pieces.Stretch pieces) {}
+
+    private final Session session;
+
+    @Inject
+    DeliveryReportRepository(Session session) {
+        this.session = session;
+    }
 
     Optional<DeliveryReport> find(String id) {
         return Optional.ofNullable(session.find(DeliveryReport.class, id));
@@ -89,5 +102,13 @@ record DeliveryReportRepository(Session session) {
             }
         }
         return found;
+    }
+
+    void insert(DeliveryReport deliveryReport) {
+        session.persist(deliveryReport);
+    }
+
+    boolean hasOpenReport() {
+        return HAS_OPEN_REPORT.number(session) == 1;
     }
 }

@@ -17,7 +17,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Finds the pieces that are on their way to an organisation. */
 @ApplicationScoped
@@ -27,6 +26,7 @@ class IncomingPieces {
     private final ReadModelQueries readModelQueries;
     private final NotingAttempts attempts;
     private final CountingDespatches counting;
+    private final UnitRepository unitRepository;
 
     @Inject
     IncomingPieces(
@@ -34,12 +34,14 @@ class IncomingPieces {
             Organisations organisations,
             ReadModelQueries readModelQueries,
             NotingAttempts attempts,
-            CountingDespatches counting) {
+            CountingDespatches counting,
+            UnitRepository unitRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.attempts = attempts;
         this.counting = counting;
+        this.unitRepository = unitRepository;
     }
 
     Optional<Despatch> despatch(String named) {
@@ -47,7 +49,7 @@ class IncomingPieces {
     }
 
     /** A typed range counts only within the despatch: anyone can type one, and would learn the lots of goods that it never had. */
-    void count(Session session, Despatch despatch, List<DeliveryComparison.Scan> scans, Pieces missing) {
+    void count(Despatch despatch, List<DeliveryComparison.Scan> scans, Pieces missing) {
         Pieces shipped = Pieces.of(despatch.shipped());
         Pieces came = Pieces.NONE;
         int unidentified = 0;
@@ -56,7 +58,7 @@ class IncomingPieces {
             unidentified += scan.pieces().isEmpty() ? 1 : scan.pieces().count() - shown.count();
             came = came.or(shown);
         }
-        counting.add(session, despatch.id(), came, missing, unidentified);
+        counting.add(despatch.id(), came, missing, unidentified);
     }
 
     /** Lets the brands hear of scanned goods that were not on their way here. */
@@ -70,15 +72,15 @@ class IncomingPieces {
 
     List<Arrival.Coming> of(OrganisationId self) {
         List<String> own = organisations.partyIds(self);
-        return databases.of(
+        return databases.inTransaction(
                 self,
-                session -> readModelQueries.held(session, own, ReadModelQueries.Side.INCOMING, 0, Integer.MAX_VALUE).stream()
-                        .map(row -> coming(session, row))
+                () -> readModelQueries.held(own, ReadModelQueries.Side.INCOMING, 0, Integer.MAX_VALUE).stream()
+                        .map(row -> coming(row))
                         .toList());
     }
 
-    private static Arrival.Coming coming(Session session, ItemRun row) {
-        List<PackedUnit> around = new UnitRepository(session).around(row.run().state().unit());
+    private Arrival.Coming coming(ItemRun row) {
+        List<PackedUnit> around = unitRepository.around(row.run().state().unit());
         return new Arrival.Coming(
                 new Pieces.Stretch(row.ref(), row.run().span()),
                 around.isEmpty() ? "" : around.get(around.size() - 1).id());

@@ -2,10 +2,21 @@ package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import org.hibernate.Session;
 
 /** Says which of an organisation's goods a receiver has reported missing, in the caller's transaction. */
-public record MissingGoodsQueries(Session session) {
+@Dependent
+public class MissingGoodsQueries {
+
+    private final Session session;
+
+    @Inject
+    MissingGoodsQueries(Session session) {
+        this.session = session;
+    }
+
     /** Whether an open report names the item, and the record does not show that it has turned up. */
     public boolean contains(String ref, int index, ItemState state) {
         return state.status().equals(ItemState.RELEASED)

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.hibernate.Session;
 
 /** Groups pieces by the brand that issued them, as entries need them, and checks the authorisation. */
 @ApplicationScoped
@@ -34,7 +33,8 @@ class PieceShares {
     private final Clock clock;
 
     @Inject
-    PieceShares(Organisations organisations, VisibleCodes visibleCodes, ReadModelQueries readModelQueries, Clock clock) {
+    PieceShares(
+            Organisations organisations, VisibleCodes visibleCodes, ReadModelQueries readModelQueries, Clock clock) {
         this.organisations = organisations;
         this.visibleCodes = visibleCodes;
         this.readModelQueries = readModelQueries;
@@ -68,13 +68,13 @@ class PieceShares {
     }
 
     /** Whether a valid authorisation covers this act; a brand needs none for its own goods. */
-    boolean mayRecord(Session session, BrandShare share, Act act, Optional<PlaceInput> where) {
+    boolean mayRecord(BrandShare share, Act act, Optional<PlaceInput> where) {
         if (share.own()) {
             return true;
         }
         long now = clock.millis();
         String region = where.map(PlaceInput::region).orElse("");
-        return readModelQueries.authorisations(session).stream()
+        return readModelQueries.authorisations().stream()
                 .filter(auth -> auth.toParty().equals(share.party().id()))
                 .anyMatch(auth -> isInForce(auth, now)
                         && auth.acts().contains(act.written())

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hibernate.Session;
 
 /**
  * Resolves what was scanned or typed at a delivery: a code or link, a unit by its label or id, or items of a batch counted from 0, like {@code 7F3KQ
@@ -33,13 +32,20 @@ class ReadingScans {
     private final Organisations organisations;
     private final VisibleCodes visibleCodes;
     private final UnitLabelRepository unitLabelRepository;
+    private final UnitRepository unitRepository;
 
     @Inject
-    ReadingScans(Databases databases, Organisations organisations, VisibleCodes visibleCodes, UnitLabelRepository unitLabelRepository) {
+    ReadingScans(
+            Databases databases,
+            Organisations organisations,
+            VisibleCodes visibleCodes,
+            UnitLabelRepository unitLabelRepository,
+            UnitRepository unitRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.visibleCodes = visibleCodes;
         this.unitLabelRepository = unitLabelRepository;
+        this.unitRepository = unitRepository;
     }
 
     List<DeliveryComparison.Scan> read(OrganisationId self, List<String> typed) {
@@ -64,7 +70,7 @@ class ReadingScans {
 
     private Pieces named(OrganisationId self, String text, Set<String> own) {
         Matcher stretch = STRETCH.matcher(text.trim().toUpperCase(java.util.Locale.ROOT));
-        return stretch.matches() ? stretch(self, stretch) : databases.of(self, session -> unit(session, text, own));
+        return stretch.matches() ? stretch(self, stretch) : databases.inTransaction(self, () -> unit(text, own));
     }
 
     private Pieces stretch(OrganisationId self, Matcher named) {
@@ -76,17 +82,16 @@ class ReadingScans {
                 : Pieces.of(named.group(1), first, last);
     }
 
-    private Pieces unit(Session session, String text, Set<String> own) {
-        return unitLabelRepository.unit(session, text)
-                .flatMap(id -> new UnitRepository(session).find(id))
-                .filter(unit -> UnitLabelRepository.concerns(session, unit, own))
-                .map(unit -> Pieces.of(new UnitRepository(session)
-                        .contents(unit.id()).stream()
-                                .map(row -> new Pieces.Stretch(
-                                        row.ref(),
-                                        new Run.Span(
-                                                row.run().first(), row.run().last())))
-                                .toList()))
+    private Pieces unit(String text, Set<String> own) {
+        return unitLabelRepository
+                .unit(text)
+                .flatMap(id -> unitRepository.find(id))
+                .filter(unit -> unitLabelRepository.concerns(unit, own))
+                .map(unit -> Pieces.of(unitRepository.contents(unit.id()).stream()
+                        .map(row -> new Pieces.Stretch(
+                                row.ref(),
+                                new Run.Span(row.run().first(), row.run().last())))
+                        .toList()))
                 .orElse(Pieces.NONE);
     }
 }

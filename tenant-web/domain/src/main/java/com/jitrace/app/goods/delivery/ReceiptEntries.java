@@ -20,7 +20,6 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** The entries of a counted delivery: the receipt, and observations of surplus and damaged pieces. */
 @ApplicationScoped
@@ -64,9 +63,8 @@ class ReceiptEntries {
                         self, Movement.of(Movement.Procedure.COUNTED_RECEIPT, Act.RECEIVE, where, goods.arriving()));
     }
 
-    Recorded receive(Session session, SignedIn who, Optional<PlaceInput> where, Counted goods) {
+    Recorded receive(SignedIn who, Optional<PlaceInput> where, Counted goods) {
         return recording.write(
-                session,
                 who,
                 recording.now(Act.RECEIVE, where),
                 goods.arriving(),
@@ -74,22 +72,20 @@ class ReceiptEntries {
     }
 
     /** Returns the rows of the outbox. */
-    List<Long> observeSurplus(Session session, SignedIn who, Optional<PlaceInput> where, Counted goods) {
-        return observe(session, who, where, goods.surplus(), SURPLUS);
+    List<Long> observeSurplus(SignedIn who, Optional<PlaceInput> where, Counted goods) {
+        return observe(who, where, goods.surplus(), SURPLUS);
     }
 
     /** Marks the pieces as far as the authorisation allows it, and returns the rows of the outbox. */
-    List<Long> observeDamage(Session session, SignedIn who, Optional<PlaceInput> where, Counted goods) {
+    List<Long> observeDamage(SignedIn who, Optional<PlaceInput> where, Counted goods) {
         List<BrandShare> marked = goods.damaged().stream()
-                .filter(share -> shares.mayRecord(session, share, Act.OBSERVE, where))
+                .filter(share -> shares.mayRecord(share, Act.OBSERVE, where))
                 .toList();
-        return observe(session, who, where, marked, DAMAGED);
+        return observe(who, where, marked, DAMAGED);
     }
 
-    private List<Long> observe(
-            Session session, SignedIn who, Optional<PlaceInput> where, List<BrandShare> goods, String kind) {
+    private List<Long> observe(SignedIn who, Optional<PlaceInput> where, List<BrandShare> goods, String kind) {
         Recorded observed = recording.write(
-                session,
                 who,
                 recording.now(Act.OBSERVE, where),
                 goods,

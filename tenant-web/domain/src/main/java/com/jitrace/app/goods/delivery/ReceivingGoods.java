@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * Receives deliveries: compares the expected pieces with those that came, receives these, reports damaged and missing ones to the sender, and
@@ -73,6 +72,7 @@ public class ReceivingGoods {
     private final ReadingScans scans;
     private final ReceiptEntries entries;
     private final ReportingDeliveries reports;
+    private final DiscrepancyRepository discrepancyRepository;
 
     @Inject
     ReceivingGoods(
@@ -80,12 +80,14 @@ public class ReceivingGoods {
             IncomingPieces incoming,
             ReadingScans scans,
             ReceiptEntries entries,
-            ReportingDeliveries reports) {
+            ReportingDeliveries reports,
+            DiscrepancyRepository discrepancyRepository) {
         this.unitOfWork = unitOfWork;
         this.incoming = incoming;
         this.scans = scans;
         this.entries = entries;
         this.reports = reports;
+        this.discrepancyRepository = discrepancyRepository;
     }
 
     /**
@@ -178,14 +180,13 @@ public class ReceivingGoods {
             return new NotReceived(refusals);
         }
         Set<String> own = reports.own(self);
-        return unitOfWork.inDatabaseOf(self, session -> {
-            ReportingDeliveries.Subjects subjects = reports.subjects(session, own, said);
+        return unitOfWork.inDatabaseOf(self, () -> {
+            ReportingDeliveries.Subjects subjects = reports.subjects(own, said);
             Receipt receipt = subjects.refusals().isEmpty()
-                    ? write(session, who, where, goods, comparison, subjects)
+                    ? write(who, where, goods, comparison, subjects)
                     : new NotReceived(subjects.refusals());
             if (receipt instanceof Received && despatch.isPresent()) {
                 incoming.count(
-                        session,
                         despatch.get(),
                         Stream.concat(sound.stream(), broken.stream()).toList(),
                         missing);
@@ -205,33 +206,32 @@ public class ReceivingGoods {
     }
 
     private Receipt write(
-            Session session,
             SignedIn who,
             Optional<PlaceInput> where,
             ReceiptEntries.Counted goods,
             DeliveryComparison comparison,
             ReportingDeliveries.Subjects subjects) {
-        Recorded received = entries.receive(session, who, where, goods);
+        Recorded received = entries.receive(who, where, goods);
         if (!(received instanceof Recorded.Waiting waiting)) {
             return new NotReceived(((Recorded.NotRecorded) received).refusals());
         }
         List<Long> rows = new ArrayList<>(waiting.outboxIds());
-        List<Long> surplus = entries.observeSurplus(session, who, where, goods);
+        List<Long> surplus = entries.observeSurplus(who, where, goods);
         rows.addAll(surplus);
-        rows.addAll(entries.observeDamage(session, who, where, goods));
+        rows.addAll(entries.observeDamage(who, where, goods));
         long receipt = waiting.outboxIds().stream().reduce(0L, Math::max);
-        reports.keep(session, subjects, receipt, unitOfWork.now());
-        keep(session, who, comparison, !surplus.isEmpty());
+        reports.keep(subjects, receipt, unitOfWork.now());
+        keep(who, comparison, !surplus.isEmpty());
         int reported = subjects.all().stream()
                 .mapToInt(subject -> subject.pieces().count())
                 .sum();
         return new Received(rows, waiting.items(), reported);
     }
 
-    private void keep(Session session, SignedIn who, DeliveryComparison comparison, boolean observed) {
+    private void keep(SignedIn who, DeliveryComparison comparison, boolean observed) {
         for (DeliveryComparison.Difference difference : comparison.differences()) {
             boolean onChain = observed && difference.kind() == DeliveryComparison.Kind.SURPLUS;
-            session.persist(new Discrepancy(
+            discrepancyRepository.insert(new Discrepancy(
                     unitOfWork.newId(), difference, onChain ? "observed" : "noted", who.accountId(), unitOfWork.now()));
         }
     }
@@ -245,10 +245,6 @@ public class ReceivingGoods {
     /** The same after the first {@code offset}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<Discrepancy> discrepancies(int offset) {
-        return unitOfWork.inOwnDatabase(
-                session -> session.createQuery("from Discrepancy d order by d.createdAt desc, d.id", Discrepancy.class)
-                        .setFirstResult(offset)
-                        .setMaxResults(DISCREPANCIES_MAX)
-                        .list());
+        return unitOfWork.inTransaction(() -> discrepancyRepository.list(offset, DISCREPANCIES_MAX));
     }
 }

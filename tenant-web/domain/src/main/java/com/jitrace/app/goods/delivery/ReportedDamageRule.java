@@ -7,7 +7,6 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -17,16 +16,22 @@ import java.util.List;
 @ApplicationScoped
 class ReportedDamageRule implements MovementRule {
     private static final QueryCache.Query<Boolean> ANY_DAMAGE = new QueryCache.Query<>("delivery_report");
-    private static final Sql HAS_OPEN_REPORT =
-            Sql.of("SELECT EXISTS (SELECT 1 FROM delivery_report WHERE ended = '' AND kind = 'DAMAGED')");
 
     private final Databases databases;
     private final QueryCache cache;
+    private final DamagedPieces damagedPieces;
+    private final DeliveryReportRepository deliveryReportRepository;
 
     @Inject
-    ReportedDamageRule(Databases databases, QueryCache cache) {
+    ReportedDamageRule(
+            Databases databases,
+            QueryCache cache,
+            DamagedPieces damagedPieces,
+            DeliveryReportRepository deliveryReportRepository) {
         this.cache = cache;
         this.databases = databases;
+        this.damagedPieces = damagedPieces;
+        this.deliveryReportRepository = deliveryReportRepository;
     }
 
     @Override
@@ -36,10 +41,10 @@ class ReportedDamageRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        return BlockedGoods.refusals(databases.read(
+        return BlockedGoods.refusals(databases.readOnly(
                 self,
-                session -> cache.get(session, ANY_DAMAGE, List.of(), () -> HAS_OPEN_REPORT.number(session) == 1)
-                        ? DamagedPieces.among(session, movement.shares())
+                () -> cache.get(ANY_DAMAGE, List.of(), () -> deliveryReportRepository.hasOpenReport())
+                        ? damagedPieces.among(movement.shares())
                         : List.of()));
     }
 }

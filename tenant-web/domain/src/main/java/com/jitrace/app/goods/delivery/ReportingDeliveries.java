@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Creates the reports of damaged and missing pieces, each for the sender of the pieces. */
 @ApplicationScoped
@@ -35,13 +34,20 @@ class ReportingDeliveries {
     private final ReadModelQueries readModelQueries;
     private final Events events;
     private final Ids ids;
+    private final DeliveryReportRepository deliveryReportRepository;
 
     @Inject
-    ReportingDeliveries(Organisations organisations, ReadModelQueries readModelQueries, Events events, Ids ids) {
+    ReportingDeliveries(
+            Organisations organisations,
+            ReadModelQueries readModelQueries,
+            Events events,
+            Ids ids,
+            DeliveryReportRepository deliveryReportRepository) {
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.events = events;
         this.ids = ids;
+        this.deliveryReportRepository = deliveryReportRepository;
     }
 
     /** The parties as which this organisation receives goods. */
@@ -49,27 +55,28 @@ class ReportingDeliveries {
         return Set.copyOf(organisations.partyIds(self));
     }
 
-    Subjects subjects(Session session, Set<String> own, Said said) {
+    Subjects subjects(Set<String> own, Said said) {
         List<DeliveryReport.Subject> all = new ArrayList<>();
         List<Refusal> refusals = new ArrayList<>();
-        DeliveryReportRepository known = new DeliveryReportRepository(session);
-        Pieces damaged = said.damaged().without(known.reported(DeliveryReport.Kind.DAMAGED, said.damaged()));
-        Pieces missing = said.missing().without(known.reported(DeliveryReport.Kind.MISSING, said.missing()));
-        Pieces here = said.comingIn().or(inHand(session, own, missing));
-        add(session, own, new Group(DeliveryReport.Kind.DAMAGED, damaged, false), all, refusals);
-        add(session, own, new Group(DeliveryReport.Kind.MISSING, missing.without(here), false), all, refusals);
-        add(session, own, new Group(DeliveryReport.Kind.MISSING, missing.and(here), true), all, refusals);
+
+        Pieces damaged =
+                said.damaged().without(deliveryReportRepository.reported(DeliveryReport.Kind.DAMAGED, said.damaged()));
+        Pieces missing =
+                said.missing().without(deliveryReportRepository.reported(DeliveryReport.Kind.MISSING, said.missing()));
+        Pieces here = said.comingIn().or(inHand(own, missing));
+        add(own, new Group(DeliveryReport.Kind.DAMAGED, damaged, false), all, refusals);
+        add(own, new Group(DeliveryReport.Kind.MISSING, missing.without(here), false), all, refusals);
+        add(own, new Group(DeliveryReport.Kind.MISSING, missing.and(here), true), all, refusals);
         return new Subjects(all, refusals);
     }
 
     private record Group(DeliveryReport.Kind kind, Pieces pieces, boolean held) {}
 
-    private void add(
-            Session session, Set<String> own, Group group, List<DeliveryReport.Subject> all, List<Refusal> refusals) {
+    private void add(Set<String> own, Group group, List<DeliveryReport.Subject> all, List<Refusal> refusals) {
         for (Pieces.Stretch stretch : group.pieces().stretches()) {
-            List<DeliveryReportRepository.Shipment> shipments = isOurs(session, own, stretch)
-                    ? new DeliveryReportRepository(session)
-                            .shipments(stretch, entry -> own.contains(entry.toParty()) && !own.contains(entry.sender()))
+            List<DeliveryReportRepository.Shipment> shipments = isOurs(own, stretch)
+                    ? deliveryReportRepository.shipments(
+                            stretch, entry -> own.contains(entry.toParty()) && !own.contains(entry.sender()))
                     : List.of();
             int sent = shipments.stream()
                     .mapToInt(shipment -> shipment.pieces().count())
@@ -99,9 +106,9 @@ class ReportingDeliveries {
     }
 
     /** Whether this organisation holds every piece or is its addressee. */
-    private boolean isOurs(Session session, Set<String> own, Pieces.Stretch stretch) {
+    private boolean isOurs(Set<String> own, Pieces.Stretch stretch) {
         Run.Span span = stretch.span();
-        return Run.within(readModelQueries.runs(session, stretch.ref(), span.first(), span.last()), span.first(), span.last())
+        return Run.within(readModelQueries.runs(stretch.ref(), span.first(), span.last()), span.first(), span.last())
                 .stream()
                 .map(Run::state)
                 .allMatch(state -> own.contains(state.addressee()) || isInHand(own, state));
@@ -113,14 +120,10 @@ class ReportingDeliveries {
                 && state.status().equals(ItemState.RELEASED);
     }
 
-    private Pieces inHand(Session session, Set<String> own, Pieces pieces) {
+    private Pieces inHand(Set<String> own, Pieces pieces) {
         return Pieces.of(pieces.stretches().stream()
                         .flatMap(one -> readModelQueries
-                                .runs(
-                                        session,
-                                        one.ref(),
-                                        one.span().first(),
-                                        one.span().last())
+                                .runs(one.ref(), one.span().first(), one.span().last())
                                 .stream()
                                 .filter(run -> isInHand(own, run.state()))
                                 .map(run -> new Pieces.Stretch(one.ref(), run.span())))
@@ -133,11 +136,11 @@ class ReportingDeliveries {
      *
      * @param receipt row of the outbox with which the pieces come in, or 0
      */
-    void keep(Session session, Subjects subjects, long receipt, long now) {
+    void keep(Subjects subjects, long receipt, long now) {
         for (DeliveryReport.Subject subject : subjects.all()) {
             DeliveryReport report = new DeliveryReport(ids.next(), subject, receipt, now);
-            session.persist(report);
-            events.publish(session, report.change());
+            deliveryReportRepository.insert(report);
+            events.publish(report.change());
         }
     }
 }

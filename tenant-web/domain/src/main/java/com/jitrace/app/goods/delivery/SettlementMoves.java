@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.hibernate.Session;
 
 /** Determines the entries that carry out a decision about reported pieces. */
 @ApplicationScoped
@@ -65,15 +64,28 @@ class SettlementMoves {
     private final SelectionResolver resolver;
     private final PieceShares shares;
     private final Recording recording;
+    private final DeliveryQueries deliveryQueries;
+    private final DeliveryReportRepository deliveryReportRepository;
+    private final UnitRepository unitRepository;
 
     @Inject
     SettlementMoves(
-            Databases databases, ReadModelQueries readModelQueries, SelectionResolver resolver, PieceShares shares, Recording recording) {
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            SelectionResolver resolver,
+            PieceShares shares,
+            Recording recording,
+            DeliveryQueries deliveryQueries,
+            DeliveryReportRepository deliveryReportRepository,
+            UnitRepository unitRepository) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.resolver = resolver;
         this.shares = shares;
         this.recording = recording;
+        this.deliveryQueries = deliveryQueries;
+        this.deliveryReportRepository = deliveryReportRepository;
+        this.unitRepository = unitRepository;
     }
 
     /** The entries for a decision; none when the decision only informs the other side. */
@@ -81,7 +93,7 @@ class SettlementMoves {
         if (decision == DeliveryDecision.ASK_BACK || decision == DeliveryDecision.KEEP) {
             return List.of();
         }
-        List<Parcel> parcels = databases.of(self, session -> parcels(session, report, pieces, decision));
+        List<Parcel> parcels = databases.inTransaction(self, () -> parcels(report, pieces, decision));
         List<Move> moves = new ArrayList<>();
         for (Parcel parcel : parcels) {
             List<BrandShare> named = parcel.unit().isEmpty()
@@ -130,20 +142,17 @@ class SettlementMoves {
         return new Move(share, List.of(act), Long.MAX_VALUE, (one, details) -> statements.of(one.goods(), details));
     }
 
-    private List<Parcel> parcels(Session session, DeliveryReport report, Pieces pieces, DeliveryDecision decision) {
+    private List<Parcel> parcels(DeliveryReport report, Pieces pieces, DeliveryDecision decision) {
         Map<String, Parcel> parcels = new TreeMap<>();
         for (Pieces.Stretch stretch : pieces.stretches()) {
             for (Run run : readModelQueries.runs(
-                    session,
-                    stretch.ref(),
-                    stretch.span().first(),
-                    stretch.span().last())) {
+                    stretch.ref(), stretch.span().first(), stretch.span().last())) {
                 DeliveryState state = DeliveryState.of(report.subject(), run.state());
                 Pieces here = Pieces.of(List.of(new Pieces.Stretch(stretch.ref(), run.span())))
                         .and(pieces);
                 if (decision == DeliveryDecision.TAKE_BACK && state == DeliveryState.ON_THE_WAY) {
                     here.stretches()
-                            .forEach(one -> new DeliveryReportRepository(session)
+                            .forEach(one -> deliveryReportRepository
                                     .shipments(
                                             one,
                                             entry -> entry.toParty()
@@ -158,7 +167,7 @@ class SettlementMoves {
                                                     state))));
                 } else {
                     boolean asUnit = decision != DeliveryDecision.WRITE_OFF && state != DeliveryState.AT_RECEIVER;
-                    String unit = asUnit ? outermost(session, run.state()) : "";
+                    String unit = asUnit ? outermost(run.state()) : "";
                     join(parcels, state + unit, new Parcel(here, unit, Optional.empty(), state));
                 }
             }
@@ -173,21 +182,21 @@ class SettlementMoves {
                 (one, more) -> new Parcel(one.pieces().or(more.pieces()), one.unit(), one.shipped(), one.state()));
     }
 
-    private static String outermost(Session session, ItemState state) {
-        List<PackedUnit> around = new UnitRepository(session).around(state.unit());
+    private String outermost(ItemState state) {
+        List<PackedUnit> around = unitRepository.around(state.unit());
         return around.isEmpty() ? "" : around.get(around.size() - 1).id();
     }
 
     /** The moves as the rules see them. */
     List<Movement> movements(OrganisationId self, List<Move> moves, Optional<PlaceInput> where) {
-        return databases.of(
+        return databases.inTransaction(
                 self,
-                session -> moves.stream()
+                () -> moves.stream()
                         .flatMap(move -> move.acts().stream()
                                 .map(act -> Movement.of(
                                         Movement.Procedure.SETTLEMENT,
                                         act,
-                                        place(session, move.share(), where),
+                                        deliveryQueries.lastPlace(move.share(), where),
                                         List.of(move.share()))))
                         .toList());
     }
@@ -198,20 +207,19 @@ class SettlementMoves {
     }
 
     /** Whether the validators will accept all entries, as far as this organisation knows. */
-    boolean areAllowed(Session session, List<Move> moves, Optional<PlaceInput> where, long now) {
+    boolean areAllowed(List<Move> moves, Optional<PlaceInput> where, long now) {
         return moves.stream()
                 .allMatch(move -> now < move.until()
-                        && shares.mayRecord(session, move.share(), move.act(), place(session, move.share(), where)));
+                        && shares.mayRecord(move.share(), move.act(), deliveryQueries.lastPlace(move.share(), where)));
     }
 
-    Recorded write(Session session, SignedIn who, List<Move> moves, Optional<PlaceInput> where) {
+    Recorded write(SignedIn who, List<Move> moves, Optional<PlaceInput> where) {
         List<Long> rows = new ArrayList<>();
         int items = 0;
         for (Move move : moves) {
             Recorded recorded = recording.write(
-                    session,
                     who,
-                    recording.now(move.act(), place(session, move.share(), where)),
+                    recording.now(move.act(), deliveryQueries.lastPlace(move.share(), where)),
                     List.of(move.share()),
                     move.kind());
             if (!(recorded instanceof Recorded.Waiting waiting)) {
@@ -221,19 +229,5 @@ class SettlementMoves {
             items += waiting.items();
         }
         return new Recorded.Waiting(rows, items);
-    }
-
-    /** A partner's entry needs a place; the default is the region where the partner last received goods. */
-    private static Optional<PlaceInput> place(Session session, BrandShare share, Optional<PlaceInput> where) {
-        return where.isPresent() || share.own()
-                ? where
-                : session.createQuery(
-                                "select e.region from ItemEvent e where e.author = :party and e.act = 'receive'"
-                                        + " and e.region <> '' order by e.id.leafIndex desc",
-                                String.class)
-                        .setParameter("party", share.party().id())
-                        .setMaxResults(1)
-                        .uniqueResultOptional()
-                        .flatMap(region -> PlaceInput.read(region, ""));
     }
 }

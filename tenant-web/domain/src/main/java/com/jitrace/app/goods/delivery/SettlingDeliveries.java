@@ -16,7 +16,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * Closes reports of missing and damaged pieces: each side sees where the pieces are and gets the decisions that are open to it. A decision becomes
@@ -57,6 +56,7 @@ public class SettlingDeliveries {
     private final SettlementMoves moves;
     private final MovementRules rules;
     private final Events events;
+    private final DeliveryReportRepository deliveryReportRepository;
 
     @Inject
     SettlingDeliveries(
@@ -64,12 +64,14 @@ public class SettlingDeliveries {
             FollowingReports following,
             SettlementMoves moves,
             MovementRules rules,
-            Events events) {
+            Events events,
+            DeliveryReportRepository deliveryReportRepository) {
         this.unitOfWork = unitOfWork;
         this.following = following;
         this.moves = moves;
         this.rules = rules;
         this.events = events;
+        this.deliveryReportRepository = deliveryReportRepository;
     }
 
     /** Reports about deliveries that this organisation sent or received: first the open ones, then the most recently closed. */
@@ -86,16 +88,15 @@ public class SettlingDeliveries {
 
     private List<ReportedPieces> lines(SignedIn who, boolean withEnded) {
         OrganisationId self = who.organisation();
-        unitOfWork.inDatabaseOf(self, session -> {
-            following
-                    .endWhatEnded(session, unitOfWork.now())
-                    .forEach(report -> events.publish(session, report.change()));
+        unitOfWork.inDatabaseOf(self, () -> {
+            following.endWhatEnded(unitOfWork.now()).forEach(report -> events.publish(report.change()));
             return true;
         });
-        return unitOfWork.inDatabaseOf(self, session -> {
-            DeliveryReportRepository reports = new DeliveryReportRepository(session);
-            return Stream.concat(reports.open().stream(), withEnded ? reports.ended().stream() : Stream.of())
-                    .flatMap(report -> following.lines(session, who, report).stream())
+        return unitOfWork.inDatabaseOf(self, () -> {
+            return Stream.concat(
+                            deliveryReportRepository.open().stream(),
+                            withEnded ? deliveryReportRepository.ended().stream() : Stream.of())
+                    .flatMap(report -> following.lines(who, report).stream())
                     .toList();
         });
     }
@@ -109,12 +110,11 @@ public class SettlingDeliveries {
     public Settlement settle(String id, DeliveryDecision decision, Optional<PlaceInput> where) {
         SignedIn who = unitOfWork.user();
         OrganisationId self = who.organisation();
-        Optional<DeliveryReport> found =
-                unitOfWork.inDatabaseOf(self, session -> new DeliveryReportRepository(session).find(id));
+        Optional<DeliveryReport> found = unitOfWork.inDatabaseOf(self, () -> deliveryReportRepository.find(id));
         if (found.isEmpty()) {
             return new NotSettled(UNKNOWN);
         }
-        Pieces pieces = unitOfWork.inDatabaseOf(self, session -> following.open(session, who, found.get(), decision));
+        Pieces pieces = unitOfWork.inDatabaseOf(self, () -> following.open(who, found.get(), decision));
         if (pieces.isEmpty()) {
             return new NotSettled("delivery.not-now");
         }
@@ -123,37 +123,33 @@ public class SettlingDeliveries {
                 .flatMap(movement -> rules.firstRefusals(self, movement).stream())
                 .findFirst();
         return unitOfWork.inDatabaseOf(
-                self, session -> settle(session, who, new Choice(id, decision, pieces, where), planned, refusal));
+                self, () -> settle(who, new Choice(id, decision, pieces, where), planned, refusal));
     }
 
     private record Choice(String id, DeliveryDecision decision, Pieces pieces, Optional<PlaceInput> where) {}
 
     /** @param refusal of a rule; it does not count when the other side is asked instead, because nothing moves then */
     private Settlement settle(
-            Session session,
-            SignedIn who,
-            Choice choice,
-            List<SettlementMoves.Move> planned,
-            Optional<Refusal> refusal) {
-        DeliveryReport report = new DeliveryReportRepository(session).find(choice.id()).orElseThrow();
+            SignedIn who, Choice choice, List<SettlementMoves.Move> planned, Optional<Refusal> refusal) {
+        DeliveryReport report = deliveryReportRepository.find(choice.id()).orElseThrow();
         int items = choice.pieces().count();
         if (choice.decision() == DeliveryDecision.KEEP) {
             boolean missing = report.subject().kind() == DeliveryReport.Kind.MISSING;
             report.end(missing ? DeliveryState.TURNED_UP : DeliveryState.GOOD_AFTER_ALL, unitOfWork.now());
-            events.publish(session, report.change());
+            events.publish(report.change());
             return new Settled(List.of(), choice.decision(), items);
         }
-        boolean allowed = moves.areAllowed(session, planned, choice.where(), unitOfWork.now());
+        boolean allowed = moves.areAllowed(planned, choice.where(), unitOfWork.now());
         if (choice.decision() == DeliveryDecision.ASK_BACK || !allowed && SettlementMoves.areCorrections(planned)) {
             report.askBack(unitOfWork.now());
-            events.publish(session, report.change());
+            events.publish(report.change());
             return new Settled(List.of(), DeliveryDecision.ASK_BACK, items);
         } else if (!allowed) {
             return new NotSettled("capture.not-authorised");
         } else if (refusal.isPresent()) {
             return new NotSettled(refusal.get());
         }
-        Recorded recorded = moves.write(session, who, planned, choice.where());
+        Recorded recorded = moves.write(who, planned, choice.where());
         if (recorded instanceof Recorded.NotRecorded not) {
             return new NotSettled(not.refusals().getFirst());
         }

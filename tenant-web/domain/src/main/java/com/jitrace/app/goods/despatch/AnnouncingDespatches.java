@@ -47,8 +47,7 @@ public class AnnouncingDespatches {
                         && partners.bothLast(from, toParty))
                 .findFirst()
                 .map(from -> new DespatchBook.Addressed(from, book.addressee(toParty), advice))
-                .<Outcome>map(addressed ->
-                        new Announced(unitOfWork.inOwnDatabase(session -> book.announce(session, addressed))))
+                .<Outcome>map(addressed -> new Announced(unitOfWork.inTransaction(() -> book.announce(addressed))))
                 .orElseGet(() -> new NotAnnounced(List.of(new Refusal("", "partners.not-for-shipping"))));
     }
 }

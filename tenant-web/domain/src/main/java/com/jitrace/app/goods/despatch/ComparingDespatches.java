@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * Compares a despatch and stores the result for both sides. Only the sender's subscription compares, and the receiver's asks it to, so an older result
@@ -34,7 +33,8 @@ class ComparingDespatches implements Subscriber {
             Map<String, String> entries, List<ItemEvent> shipments, List<ItemEvent> later, boolean begun) {}
 
     /** @param recorded counted pieces that have come by any shipment */
-    private record ReceiverSide(DespatchRepository.Count count, List<ItemEvent> later, Pieces recorded, Pieces settled) {}
+    private record ReceiverSide(
+            DespatchRepository.Count count, List<ItemEvent> later, Pieces recorded, Pieces settled) {}
 
     private record Comparison(
             Despatch despatch,
@@ -48,15 +48,25 @@ class ComparingDespatches implements Subscriber {
     private final LotAmounts amounts;
     private final Events events;
     private final Clock clock;
+    private final DespatchRepository despatchRepository;
+    private final DespatchStepQueries despatchStepQueries;
 
     @Inject
     ComparingDespatches(
-            Databases databases, Organisations organisations, LotAmounts amounts, Events events, Clock clock) {
+            Databases databases,
+            Organisations organisations,
+            LotAmounts amounts,
+            Events events,
+            Clock clock,
+            DespatchRepository despatchRepository,
+            DespatchStepQueries despatchStepQueries) {
         this.databases = databases;
         this.organisations = organisations;
         this.amounts = amounts;
         this.events = events;
         this.clock = clock;
+        this.despatchRepository = despatchRepository;
+        this.despatchStepQueries = despatchStepQueries;
     }
 
     @Override
@@ -73,7 +83,7 @@ class ComparingDespatches implements Subscriber {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         DespatchChanged changed = event.as(DespatchChanged.class);
         databases
-                .of(organisation, session -> new DespatchRepository(session).find(changed.despatch()))
+                .inTransaction(organisation, () -> despatchRepository.find(changed.despatch()))
                 .ifPresent(despatch -> {
                     // a listed receiver has no side, so only the advice is compared, as for a despatch to oneself
                     Party partner = organisations
@@ -82,17 +92,17 @@ class ComparingDespatches implements Subscriber {
                             .orElseThrow();
                     if (despatch.byUs()) {
                         databases
-                                .of(organisation, session -> senderSide(session, despatch.id()))
+                                .inTransaction(organisation, () -> senderSide(despatch.id()))
                                 .ifPresent(sent -> {
                                     Comparison comparison = compare(despatch, sent, partner);
-                                    databases.of(organisation, session -> store(session, comparison, true));
+                                    databases.inTransaction(organisation, () -> store(comparison, true));
                                     if (!partner.organisation().equals(organisation)) {
-                                        databases.of(partner.organisation(), session -> copy(session, comparison));
+                                        databases.inTransaction(partner.organisation(), () -> copy(comparison));
                                     }
                                 });
                     } else {
-                        databases.of(partner.organisation(), session -> {
-                            events.publish(session, new DespatchChanged(despatch.id(), "receiver " + changed.cause()));
+                        databases.inTransaction(partner.organisation(), () -> {
+                            events.publish(new DespatchChanged(despatch.id(), "receiver " + changed.cause()));
                             return true;
                         });
                     }
@@ -101,30 +111,32 @@ class ComparingDespatches implements Subscriber {
     }
 
     /** Empty while a shipment is pending, because its goods would count as missing; its outcome starts the next comparison. */
-    private static Optional<SenderSide> senderSide(Session session, String id) {
-        DespatchRepository rows = new DespatchRepository(session);
-        if (rows.hasEntry(id, "entry IS NULL")) {
+    private Optional<SenderSide> senderSide(String id) {
+
+        if (despatchRepository.hasEntry(id, "entry IS NULL")) {
             return Optional.empty();
         }
-        Map<String, String> entries = rows.entries(id);
-        DespatchStepQueries steps = new DespatchStepQueries(session);
-        List<ItemEvent> shipments = steps.shipments(entries.keySet());
+        Map<String, String> entries = despatchRepository.entries(id);
+
+        List<ItemEvent> shipments = despatchStepQueries.shipments(entries.keySet());
         if (shipments.stream().map(ItemEvent::entry).distinct().count() < entries.size()) {
             throw new IllegalStateException("the read model does not have all shipments of despatch " + id + " yet");
         }
-        return Optional.of(new SenderSide(entries, shipments, steps.after(shipments), rows.hasEntry(id, "TRUE")));
+        return Optional.of(new SenderSide(
+                entries, shipments, despatchStepQueries.after(shipments), despatchRepository.hasEntry(id, "TRUE")));
     }
 
     private ReceiverSide receiverSide(OrganisationId receiver, Despatch despatch, SenderSide sent) {
         List<String> parties = organisations.partyIds(receiver);
-        return databases.of(receiver, session -> {
-            DespatchRepository.Count count = new DespatchRepository(session).count(despatch.id());
-            DespatchStepQueries steps = new DespatchStepQueries(session);
+        return databases.inTransaction(receiver, () -> {
+            DespatchRepository.Count count = despatchRepository.count(despatch.id());
+
             return new ReceiverSide(
                     count,
-                    steps.after(sent.shipments()),
-                    steps.recordedFor(parties, count.pieces(), despatch.createdAt()),
-                    steps.settled(ShippedGoods.piecesOf(sent.shipments()).refs(), despatch.createdAt()));
+                    despatchStepQueries.after(sent.shipments()),
+                    despatchStepQueries.recordedFor(parties, count.pieces(), despatch.createdAt()),
+                    despatchStepQueries.settled(
+                            ShippedGoods.piecesOf(sent.shipments()).refs(), despatch.createdAt()));
         });
     }
 
@@ -167,38 +179,36 @@ class ComparingDespatches implements Subscriber {
                 .toList();
     }
 
-    private boolean copy(Session session, Comparison comparison) {
+    private boolean copy(Comparison comparison) {
         Despatch despatch = comparison.despatch();
-        DespatchRepository rows = new DespatchRepository(session);
-        if (rows.find(despatch.id()).isEmpty()) {
-            events.publish(session, new DespatchAnnounced(despatch.id(), despatch.name(), despatch.sender()));
+
+        if (despatchRepository.find(despatch.id()).isEmpty()) {
+            events.publish(new DespatchAnnounced(despatch.id(), despatch.name(), despatch.sender()));
         }
-        boolean changed = store(session, comparison, false);
-        rows.setAdvice(despatch.id(), despatch.orders(), despatch.lines());
-        rows.addEntries(despatch.id(), comparison.entries());
+        boolean changed = store(comparison, false);
+        despatchRepository.setAdvice(despatch.id(), despatch.orders(), despatch.lines());
+        despatchRepository.addEntries(despatch.id(), comparison.entries());
         return changed;
     }
 
     /** Returns whether the differences have changed. */
-    private boolean store(Session session, Comparison comparison, boolean atSender) {
+    private boolean store(Comparison comparison, boolean atSender) {
         Despatch despatch = comparison.despatch();
-        DespatchRepository rows = new DespatchRepository(session);
-        Despatch before = rows.open(
+
+        Despatch before = despatchRepository.open(
                 despatch.id(), atSender, despatch.sender(), despatch.receiver(), despatch.number(), clock.millis());
-        rows.setShipped(despatch.id(), comparison.shipped(), comparison.countedAt());
+        despatchRepository.setShipped(despatch.id(), comparison.shipped(), comparison.countedAt());
         if (before.differences().equals(comparison.differences())) {
             return false;
         }
-        rows.setDifferences(despatch.id(), comparison.differences());
-        events.publish(
-                session,
-                new DespatchCompared(
-                        despatch.id(),
-                        despatch.name(),
-                        before.partner(),
-                        comparison.differences().size(),
-                        before.differences().isEmpty(),
-                        before.revision() + 1));
+        despatchRepository.setDifferences(despatch.id(), comparison.differences());
+        events.publish(new DespatchCompared(
+                despatch.id(),
+                despatch.name(),
+                before.partner(),
+                comparison.differences().size(),
+                before.differences().isEmpty(),
+                before.revision() + 1));
         return true;
     }
 }

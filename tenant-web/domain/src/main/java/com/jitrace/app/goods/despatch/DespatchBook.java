@@ -10,9 +10,8 @@ import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.text.Spelling;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Ship;
@@ -24,7 +23,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Writes down under which numbers goods are shipped, in the transaction of the shipment. */
 @ApplicationScoped
@@ -45,15 +43,24 @@ public class DespatchBook {
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final Outbox outbox;
+
     private final Events events;
+    private final DespatchRepository despatchRepository;
+    private final OutboxRepository outboxRepository;
 
     @Inject
-    DespatchBook(UnitOfWork unitOfWork, Organisations organisations, Outbox outbox, Events events) {
+    DespatchBook(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            Events events,
+            DespatchRepository despatchRepository,
+            OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.outbox = outbox;
+
         this.events = events;
+        this.despatchRepository = despatchRepository;
+        this.outboxRepository = outboxRepository;
     }
 
     /** What is wrong with the form of an advice. */
@@ -88,13 +95,13 @@ public class DespatchBook {
     }
 
     /** @param advices by the goods of the statements that have one */
-    public void note(Session session, Recorded recorded, Map<Goods, Addressed> advices) {
+    public void note(Recorded recorded, Map<Goods, Addressed> advices) {
         if (advices.isEmpty() || !(recorded instanceof Recorded.Waiting waiting)) {
             return;
         }
-        advices.values().stream().distinct().forEach(one -> store(session, one));
+        advices.values().stream().distinct().forEach(one -> store(one));
         List<List<?>> rows = new ArrayList<>();
-        outbox.statements(session, waiting.outboxIds()).forEach((submission, statements) -> {
+        outboxRepository.statements(waiting.outboxIds()).forEach((submission, statements) -> {
             for (int index = 0; index < statements.size(); index++) {
                 Addressed addressed = statements.get(index) instanceof Ship ship ? advices.get(ship.goods()) : null;
                 if (addressed != null) {
@@ -102,28 +109,24 @@ public class DespatchBook {
                 }
             }
         });
-        Sql.insert(
-                session,
-                "INSERT INTO despatch_entry (despatch_id, order_number, outbox_id, statement_index)",
-                rows,
-                "");
+        despatchRepository.insertEntries(rows);
     }
 
     /** Stores an advice without goods; unlike that of a shipment, one without lines removes the earlier ones. */
-    String announce(Session session, Addressed addressed) {
-        List<String> orders = store(session, addressed);
+    String announce(Addressed addressed) {
+        List<String> orders = store(addressed);
         if (addressed.advice().lines().isEmpty()) {
-            new DespatchRepository(session).setAdvice(addressed.id(), orders, List.of());
+            despatchRepository.setAdvice(addressed.id(), orders, List.of());
         }
-        events.publish(session, new DespatchChanged(addressed.id(), unitOfWork.newId()));
+        events.publish(new DespatchChanged(addressed.id(), unitOfWork.newId()));
         return addressed.id();
     }
 
     /** Returns all order numbers of the despatch. */
-    private List<String> store(Session session, Addressed addressed) {
-        DespatchRepository rows = new DespatchRepository(session);
+    private List<String> store(Addressed addressed) {
+
         DespatchAdvice advice = addressed.advice();
-        Despatch known = rows.open(
+        Despatch known = despatchRepository.open(
                 addressed.id(),
                 true,
                 addressed.from().id(),
@@ -137,7 +140,7 @@ public class DespatchBook {
                 .map(line -> new AdviceLine(
                         Gtin.read(line.gtin()).orElseThrow().value(), LotRepository.tidy(line.lot()), line.quantity()))
                 .toList();
-        rows.setAdvice(known.id(), orders, lines.isEmpty() ? known.lines() : lines);
+        despatchRepository.setAdvice(known.id(), orders, lines.isEmpty() ? known.lines() : lines);
         return orders;
     }
 }

@@ -1,11 +1,24 @@
 package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
 /** Finds despatches by the numbers on their paperwork, in the caller's transaction. */
-public record DespatchNumberQueries(Session session) {
+@Dependent
+public class DespatchNumberQueries {
+
+    private final Session session;
+    private final DespatchRepository despatchRepository;
+
+    @Inject
+    DespatchNumberQueries(Session session, DespatchRepository despatchRepository) {
+        this.session = session;
+        this.despatchRepository = despatchRepository;
+    }
+
     /** The rows {@code id, number, orders} of the despatches whose number or order contains the text, newest first. */
     public static Sql containing(String text) {
         return Sql.of(
@@ -23,7 +36,7 @@ public record DespatchNumberQueries(Session session) {
                         Sql.ascii(number.substring(number.lastIndexOf('·') + 1).strip()))
                 .texts(session)
                 .stream()
-                .flatMap(id -> new DespatchRepository(session).find(id).stream())
+                .flatMap(id -> despatchRepository.find(id).stream())
                 .toList();
     }
 }

@@ -12,6 +12,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.hibernate.Session;
 
 /** Lists the despatches from and to the user's organisation. */
 @ApplicationScoped
@@ -23,10 +24,14 @@ public class DespatchQueries {
     public static final Set<Role> TRADERS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
 
     private final UnitOfWork unitOfWork;
+    private final Session session;
+    private final DespatchRepository despatchRepository;
 
     @Inject
-    DespatchQueries(UnitOfWork unitOfWork) {
+    DespatchQueries(UnitOfWork unitOfWork, Session session, DespatchRepository despatchRepository) {
         this.unitOfWork = unitOfWork;
+        this.session = session;
+        this.despatchRepository = despatchRepository;
     }
 
     /**
@@ -38,16 +43,12 @@ public class DespatchQueries {
         String like = Sql.containing(number.strip());
         Sql wanted = Sql.of(onlyDiffering ? "differs = TRUE" : "TRUE")
                 .andIf(!number.isBlank(), "number LIKE ? OR orders LIKE ?", like, like);
-        return unitOfWork.inOwnDatabase(session -> new DespatchRepository(session)
-                .where(Sql.of(
-                        "? ORDER BY differs DESC, changed_at DESC, id DESC LIMIT ? OFFSET ?",
-                        wanted,
-                        ROWS_MAX,
-                        offset)));
+        return unitOfWork.inTransaction(() -> despatchRepository.where(Sql.of(
+                "? ORDER BY differs DESC, changed_at DESC, id DESC LIMIT ? OFFSET ?", wanted, ROWS_MAX, offset)));
     }
 
     public Optional<Despatch> find(String id) {
-        return unitOfWork.inOwnDatabase(session -> new DespatchRepository(session).find(id));
+        return unitOfWork.inTransaction(() -> despatchRepository.find(id));
     }
 
     public ListRows<Despatch> page(ListQuery query) {
@@ -59,8 +60,7 @@ public class DespatchQueries {
                 .sortable("order", "orders")
                 .sortable("when", "created_at");
         return unitOfWork
-                .inOwnDatabase(session -> list.keys(session, query))
-                .load(ids -> unitOfWork.inOwnDatabase(
-                        session -> new DespatchRepository(session).where(SqlList.inOrder("id", ids))));
+                .inTransaction(() -> list.keys(session, query))
+                .load(ids -> unitOfWork.inTransaction(() -> despatchRepository.where(SqlList.inOrder("id", ids))));
     }
 }

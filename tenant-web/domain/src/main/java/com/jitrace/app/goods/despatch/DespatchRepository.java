@@ -4,11 +4,15 @@ import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.DespatchAdvice.AdviceLine;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.projection.EntryCertified;
 import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +22,25 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** The despatches of an organisation, in the caller's transaction. */
-public record DespatchRepository(Session session) {
+@Dependent
+public class DespatchRepository {
+    /** A shipment can be taken back for three days. */
+    private static final Duration CORRECTED_WITHIN = Duration.ofDays(4);
+
+    record Decided(long id, String despatch, String entry) {}
+
     private static final Jsonb JSON = JsonbBuilder.create();
 
     /** @param height the receiver's last block at its first count */
     record Count(Pieces pieces, int unidentified, long height, long at) {
         static final Count NONE = new Count(Pieces.NONE, 0, 0, 0);
+    }
+
+    private final Session session;
+
+    @Inject
+    DespatchRepository(Session session) {
+        this.session = session;
     }
 
     /** The numbers under which an entry has shipped goods from or to this organisation. */
@@ -191,6 +208,57 @@ public record DespatchRepository(Session session) {
 
     List<String> idsSentTo(String party) {
         return Sql.of("SELECT id FROM despatch WHERE by_us AND receiver = ?", party)
+                .texts(session);
+    }
+
+    boolean isAnyUnsettled() {
+        return Sql.of(
+                                "SELECT EXISTS (SELECT 1 FROM despatch_entry WHERE entry IS NULL) OR EXISTS (SELECT 1 FROM despatch WHERE differs = TRUE)")
+                        .number(session)
+                == 1;
+    }
+
+    /** Returns their despatches. */
+    List<String> nameDecidedEntries() {
+        List<Decided> decided = Sql.of(
+                        "SELECT e.id, e.despatch_id, IF(o.state = 'FINAL', CONCAT(o.batch_id, ':', o.first_entry + e.statement_index), '')"
+                                + " FROM despatch_entry e STRAIGHT_JOIN outbox o ON o.id = e.outbox_id WHERE e.entry IS NULL AND o.state IN ('FINAL', 'REFUSED')")
+                .list(session, row -> new Decided(row.getLong(1), row.getString(2), row.getString(3)));
+        decided.forEach(one -> Sql.of("UPDATE despatch_entry SET entry = ? WHERE id = ?", one.entry(), one.id())
+                .execute(session));
+        return decided.stream().map(Decided::despatch).distinct().toList();
+    }
+
+    /** Any entry can mend a difference, but only a correction can make one. */
+    List<String> touched(EntryCertified entry) {
+        long since = entry.act().equals("correct") ? entry.blockTime() - CORRECTED_WITHIN.toMillis() : Long.MAX_VALUE;
+        return Sql.of(
+                        "SELECT id FROM despatch d WHERE (differs = TRUE OR differs = FALSE AND changed_at > ?)"
+                                + " AND EXISTS (SELECT 1 FROM rm_event e WHERE e.entry = ? AND LOCATE(CONCAT(e.ref, '/'), CONCAT(d.shipped, d.counted)) > 0)",
+                        since,
+                        entry.entry())
+                .texts(session);
+    }
+
+    static List<Despatch> incomingByNumber(DespatchRepository rows, String number) {
+        return rows.where(Sql.of("NOT by_us AND (id = ? OR number = ?) LIMIT 2", Sql.ascii(number), number));
+    }
+
+    static List<Despatch> incomingByOrder(DespatchRepository rows, String number) {
+        return rows.where(Sql.of(
+                "NOT by_us AND CONCAT('\n', orders, '\n') LIKE ? LIMIT 2", Sql.containing("\n" + number + "\n")));
+    }
+
+    void insertEntries(List<List<?>> rows) {
+        Sql.insert(
+                session,
+                "INSERT INTO despatch_entry (despatch_id, order_number, outbox_id, statement_index)",
+                rows,
+                "");
+    }
+
+    List<String> differingReceipts() {
+        return Sql.of("SELECT id FROM despatch WHERE differs = TRUE AND NOT by_us AND counted_at > 0")
                 .texts(session);
     }
 }

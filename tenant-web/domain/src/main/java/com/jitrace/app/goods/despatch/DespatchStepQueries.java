@@ -4,6 +4,8 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,7 +13,16 @@ import java.util.TreeMap;
 import org.hibernate.Session;
 
 /** Reads what one side knows of the goods of a despatch, in the caller's transaction. */
-record DespatchStepQueries(Session session) {
+@Dependent
+class DespatchStepQueries {
+
+    private final Session session;
+
+    @Inject
+    DespatchStepQueries(Session session) {
+        this.session = session;
+    }
+
     List<ItemEvent> shipments(Set<String> entries) {
         return entries.isEmpty()
                 ? List.of()

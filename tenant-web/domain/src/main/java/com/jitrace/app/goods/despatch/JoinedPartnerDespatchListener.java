@@ -15,11 +15,13 @@ import java.util.Set;
 class JoinedPartnerDespatchListener implements Subscriber {
     private final Databases databases;
     private final Events events;
+    private final DespatchRepository despatchRepository;
 
     @Inject
-    JoinedPartnerDespatchListener(Databases databases, Events events) {
+    JoinedPartnerDespatchListener(Databases databases, Events events, DespatchRepository despatchRepository) {
         this.databases = databases;
         this.events = events;
+        this.despatchRepository = despatchRepository;
     }
 
     @Override
@@ -35,10 +37,8 @@ class JoinedPartnerDespatchListener implements Subscriber {
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
         String party = event.as(ListedPartnerJoined.class).party();
-        return databases.of(brand, session -> {
-            new DespatchRepository(session)
-                    .idsSentTo(party)
-                    .forEach(id -> events.publish(session, new DespatchChanged(id, "joined")));
+        return databases.inTransaction(brand, () -> {
+            despatchRepository.idsSentTo(party).forEach(id -> events.publish(new DespatchChanged(id, "joined")));
             return Result.DONE;
         });
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.despatch;
 
-import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.despatch.LotComparison.LotAmount;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Counts pieces by product and lot, which only their brand's database knows. */
 @ApplicationScoped
@@ -26,13 +25,20 @@ class LotAmounts {
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
     private final LotRepository lotRepository;
+    private final ProductRepository productRepository;
 
     @Inject
-    LotAmounts(Databases databases, CodeLookup codeLookup, ReadModelQueries readModelQueries, LotRepository lotRepository) {
+    LotAmounts(
+            Databases databases,
+            CodeLookup codeLookup,
+            ReadModelQueries readModelQueries,
+            LotRepository lotRepository,
+            ProductRepository productRepository) {
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
         this.lotRepository = lotRepository;
+        this.productRepository = productRepository;
     }
 
     Set<OrganisationId> brands(Pieces pieces) {
@@ -50,7 +56,7 @@ class LotAmounts {
             amounts.addAll(codeLookup
                     .findBatch(bounds.ref())
                     .filter(batch -> brands.contains(batch.brand()))
-                    .map(batch -> databases.read(batch.brand(), session -> of(session, batch, bounds.span(), ofBatch)))
+                    .map(batch -> databases.readOnly(batch.brand(), () -> of(batch, bounds.span(), ofBatch)))
                     .orElseGet(() -> List.of(unidentified(ofBatch.count()))));
         }
         return amounts;
@@ -60,20 +66,22 @@ class LotAmounts {
         return new LotAmount("", "", "", items);
     }
 
-    private List<LotAmount> of(Session session, IssuedBatch batch, Run.Span span, Pieces pieces) {
-        String product = session.find(Product.class, batch.productId()).name();
-        Map<String, List<Pieces.Stretch>> byLot =
-                Run.within(readModelQueries.runs(session, batch.ref(), span.first(), span.last()), span.first(), span.last())
-                        .stream()
-                        .collect(Collectors.groupingBy(
-                                run -> run.state().lot(),
-                                Collectors.mapping(
-                                        run -> new Pieces.Stretch(batch.ref(), run.span()), Collectors.toList())));
+    private List<LotAmount> of(IssuedBatch batch, Run.Span span, Pieces pieces) {
+        String product = productRepository.find(batch.productId()).orElseThrow().name();
+        Map<String, List<Pieces.Stretch>> byLot = Run.within(
+                        readModelQueries.runs(batch.ref(), span.first(), span.last()), span.first(), span.last())
+                .stream()
+                .collect(Collectors.groupingBy(
+                        run -> run.state().lot(),
+                        Collectors.mapping(run -> new Pieces.Stretch(batch.ref(), run.span()), Collectors.toList())));
         return byLot.entrySet().stream()
                 .map(lot -> new LotAmount(
                         batch.gtin().value(),
                         product,
-                        lotRepository.label(session, lot.getKey()).map(LotRepository::tidy).orElse(""),
+                        lotRepository
+                                .label(lot.getKey())
+                                .map(LotRepository::tidy)
+                                .orElse(""),
                         Pieces.of(lot.getValue()).and(pieces).count()))
                 .toList();
     }

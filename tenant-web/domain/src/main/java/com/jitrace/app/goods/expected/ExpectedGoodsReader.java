@@ -2,9 +2,11 @@ package com.jitrace.app.goods.expected;
 
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunQueries;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunTableRepository;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
@@ -26,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Reads the state of goods and the organisation's own uncertified steps. The result needs no session. */
 @ApplicationScoped
@@ -44,24 +45,32 @@ public class ExpectedGoodsReader {
     public record Wanted(List<BatchItems> items, Collection<String> units, boolean neighbours) {}
 
     private final Outbox outbox;
+    private final ReadModelQueries readModelQueries;
+    private final RunTableRepository runTableRepository;
+    private final UnitRepository unitRepository;
 
     @Inject
-    ExpectedGoodsReader(Outbox outbox) {
+    ExpectedGoodsReader(
+            Outbox outbox,
+            ReadModelQueries readModelQueries,
+            RunTableRepository runTableRepository,
+            UnitRepository unitRepository) {
         this.outbox = outbox;
+        this.readModelQueries = readModelQueries;
+        this.runTableRepository = runTableRepository;
+        this.unitRepository = unitRepository;
     }
 
     /** Pending steps are read first: one that becomes final meanwhile is then applied twice, which does no harm. */
-    public ExpectedGoods read(Session session, Wanted wanted) {
-        Optional<List<Outbox.OnTheWay>> pending = outbox.allOnTheirWay(session, wanted.items(), ON_THE_WAY_MAX);
+    public ExpectedGoods read(Wanted wanted) {
+        Optional<List<Outbox.OnTheWay>> pending = outbox.allOnTheirWay(wanted.items(), ON_THE_WAY_MAX);
         if (pending.isEmpty()) {
-            ExpectedGoods goods = read(
-                    session,
-                    wanted,
-                    wanted.units().isEmpty() ? List.of() : outbox.onTheirWay(session, List.of(), ON_THE_WAY_MAX));
+            ExpectedGoods goods =
+                    read(wanted, wanted.units().isEmpty() ? List.of() : outbox.onTheirWay(List.of(), ON_THE_WAY_MAX));
             goods.markUnreliable();
             return goods;
         }
-        ExpectedGoods goods = read(session, wanted, pending.get());
+        ExpectedGoods goods = read(wanted, pending.get());
         List<BatchItems> packed = unitsWithContents(wanted, goods)
                 .flatMap(unit -> goods.contents(unit).stream())
                 .toList();
@@ -71,11 +80,9 @@ public class ExpectedGoodsReader {
         // pending sales are found by their items, which are known only now; if they are too many, the first result
         // is still right about the named items
         return outbox.allOnTheirWay(
-                        session,
-                        Stream.concat(wanted.items().stream(), packed.stream()).toList(),
-                        ON_THE_WAY_MAX)
+                        Stream.concat(wanted.items().stream(), packed.stream()).toList(), ON_THE_WAY_MAX)
                 .filter(all -> !pending.get().containsAll(all))
-                .map(all -> read(session, wanted, all))
+                .map(all -> read(wanted, all))
                 .orElse(goods);
     }
 
@@ -87,20 +94,19 @@ public class ExpectedGoodsReader {
         return Stream.concat(wanted.units().stream(), around).distinct();
     }
 
-    private static ExpectedGoods read(Session session, Wanted wanted, List<Outbox.OnTheWay> pending) {
+    private ExpectedGoods read(Wanted wanted, List<Outbox.OnTheWay> pending) {
         Map<String, ExpectedGoods.UnitState> units = new HashMap<>();
         ExpectedGoods goods = new ExpectedGoods(id -> Optional.ofNullable(units.get(id)));
         Set<String> named = new HashSet<>(wanted.units());
-        named.addAll(readItems(session, wanted.items(), goods));
-        readOutwards(new UnitRepository(session), named, units);
+        named.addAll(readItems(wanted.items(), goods));
+        readOutwards(unitRepository, named, units);
         Map<String, List<String>> packings = pendingPackings(pending);
         Set<String> opened = new HashSet<>(wanted.units());
         if (wanted.neighbours()) {
             opened.addAll(units.keySet());
             opened.addAll(packings.keySet());
         }
-        readInwards(new UnitRepository(session), opened, packings, goods)
-                .forEach(unit -> units.putIfAbsent(unit.id(), state(unit)));
+        readInwards(unitRepository, opened, packings, goods).forEach(unit -> units.putIfAbsent(unit.id(), state(unit)));
         pending.forEach(decision -> decision.statements().stream()
                 .filter(statement -> !opened.isEmpty() || !sellsOnlyOthers(statement, wanted.items()))
                 .forEach(statement -> goods.expect(decision.partyId(), statement)));
@@ -108,9 +114,9 @@ public class ExpectedGoodsReader {
     }
 
     /** Returns the units that the items are in. */
-    private static Set<String> readItems(Session session, List<BatchItems> items, ExpectedGoods goods) {
+    private Set<String> readItems(List<BatchItems> items, ExpectedGoods goods) {
         Set<String> units = new HashSet<>();
-        RunBuffer certified = new RunBuffer(session, RunQueries.READ_MODEL);
+        RunBuffer certified = new RunBuffer(readModelQueries, runTableRepository, RunTable.READ_MODEL);
         certified.preload(items);
         for (BatchItems some : items) {
             for (Run.Span span : Run.Span.of(some)) {
@@ -123,7 +129,8 @@ public class ExpectedGoodsReader {
         return units;
     }
 
-    private static void readOutwards(UnitRepository stored, Set<String> named, Map<String, ExpectedGoods.UnitState> units) {
+    private static void readOutwards(
+            UnitRepository stored, Set<String> named, Map<String, ExpectedGoods.UnitState> units) {
         List<String> level = List.copyOf(named);
         while (!level.isEmpty()) {
             List<PackedUnit> found = stored.findAll(level);

@@ -5,12 +5,10 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.Spelling;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,13 +28,20 @@ class AddresseeNames {
     private final Organisations organisations;
     private final Partners partners;
     private final SelectionResolver resolver;
+    private final FileImportQueries fileImportQueries;
 
     @Inject
-    AddresseeNames(Databases databases, Organisations organisations, Partners partners, SelectionResolver resolver) {
+    AddresseeNames(
+            Databases databases,
+            Organisations organisations,
+            Partners partners,
+            SelectionResolver resolver,
+            FileImportQueries fileImportQueries) {
         this.databases = databases;
         this.organisations = organisations;
         this.partners = partners;
         this.resolver = resolver;
+        this.fileImportQueries = fileImportQueries;
     }
 
     /** For one file. A partner has another party for each brand, so the goods decide which one a name means. */
@@ -87,14 +92,12 @@ class AddresseeNames {
     private Map<String, Set<String>> parties(OrganisationId self, OrganisationId brand) {
         List<Partners.Addressee> receivers = partners.receivers(self, brand);
         Set<String> parties = receivers.stream().map(Partners.Addressee::party).collect(Collectors.toSet());
-        Sql listed = Sql.of("closed = 0 AND copied = 0 AND gln <> '' AND party <> ''");
+
         return Stream.concat(
                         receivers.stream()
                                 .flatMap(one -> Stream.of(Spelling.fold(one.name()), numberKey(one.number()))
                                         .map(key -> Map.entry(key, one.party()))),
-                        databases
-                                .read(brand, session -> new SiteRepository(session).where(listed, Integer.MAX_VALUE))
-                                .stream()
+                        databases.readOnly(brand, () -> fileImportQueries.partnerSitesWithGln()).stream()
                                 .filter(site -> parties.contains(site.party()))
                                 .map(site -> Map.entry(site.gln(), site.party())))
                 .collect(Collectors.groupingBy(

@@ -5,9 +5,13 @@ import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunQueries;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunTableRepository;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +19,29 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Reads the lots of many items at once from their brand's records. */
-record ItemLotQueries(UnitOfWork unitOfWork, LotRepository lots) {
+@Dependent
+class ItemLotQueries {
+    private final UnitOfWork unitOfWork;
+    private final LotRepository lots;
+    private final ReadModelQueries readModelQueries;
+    private final RunTableRepository runTableRepository;
+
+    @Inject
+    ItemLotQueries(
+            UnitOfWork unitOfWork,
+            LotRepository lots,
+            ReadModelQueries readModelQueries,
+            RunTableRepository runTableRepository) {
+        this.unitOfWork = unitOfWork;
+        this.lots = lots;
+        this.readModelQueries = readModelQueries;
+        this.runTableRepository = runTableRepository;
+    }
+
     /** The printed labels; an item without a lot is left out. */
     Map<IssuedItem, String> labels(OrganisationId brand, List<IssuedItem> items) {
-        return unitOfWork.readDatabaseOf(brand, session -> {
-            RunBuffer runs = new RunBuffer(session, RunQueries.READ_MODEL);
+        return unitOfWork.readDatabaseOf(brand, () -> {
+            RunBuffer runs = new RunBuffer(readModelQueries, runTableRepository, RunTable.READ_MODEL);
             Function<IssuedItem, Run.Span> span = item -> new Run.Span(item.index(), item.index());
             items.stream()
                     .collect(Collectors.groupingBy(IssuedItem::ref, Collectors.mapping(span, Collectors.toList())))
@@ -30,7 +52,7 @@ record ItemLotQueries(UnitOfWork unitOfWork, LotRepository lots) {
                             .state()
                             .lot()));
             Map<IssuedItem, String> labels = new HashMap<>();
-            LotRepository.labels(session, byLot.keySet())
+            lots.labels(byLot.keySet())
                     .forEach((lot, label) ->
                             byLot.getOrDefault(lot, List.of()).forEach(item -> labels.put(item, label)));
             return labels;
@@ -40,9 +62,6 @@ record ItemLotQueries(UnitOfWork unitOfWork, LotRepository lots) {
     /** Those of all lots of a product. */
     List<String> labelsOf(OrganisationId brand, String product) {
         return unitOfWork.readDatabaseOf(
-                brand,
-                session -> lots.of(session, product).stream()
-                        .map(ProductionLot::label)
-                        .toList());
+                brand, () -> lots.of(product).stream().map(ProductionLot::label).toList());
     }
 }

@@ -4,6 +4,7 @@ import com.jitrace.app.extension.OfferingSteps;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.goods.media.ArchiveRepository;
 import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
@@ -56,6 +57,9 @@ public class MovementImporter implements Importer {
     private final RecordingMovements movements;
     private final LotRepository lotRepository;
     private final OfferingSteps packs;
+    private final ItemLotQueries itemLotQueries;
+    private final ArchiveRepository archiveRepository;
+    private final MovementRoles movementRoles;
 
     @Inject
     MovementImporter(
@@ -64,13 +68,19 @@ public class MovementImporter implements Importer {
             AddresseeNames partners,
             RecordingMovements movements,
             LotRepository lotRepository,
-            OfferingSteps packs) {
+            OfferingSteps packs,
+            ItemLotQueries itemLotQueries,
+            ArchiveRepository archiveRepository,
+            MovementRoles movementRoles) {
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
         this.partners = partners;
         this.movements = movements;
         this.lotRepository = lotRepository;
         this.packs = packs;
+        this.itemLotQueries = itemLotQueries;
+        this.archiveRepository = archiveRepository;
+        this.movementRoles = movementRoles;
     }
 
     /** @param zone of the times that name none */
@@ -102,11 +112,11 @@ public class MovementImporter implements Importer {
     }
 
     /** Those that the user's roles allow. */
-    public static List<String> actsOf(UnitOfWork unitOfWork) {
+    public List<String> actsOf(UnitOfWork unitOfWork) {
         return Stream.of(TableAct.values())
                 .filter(one -> one.isForPartner()
                         ? MovementRoles.allowForPartners(unitOfWork)
-                        : MovementRoles.allow(unitOfWork, one.act()))
+                        : movementRoles.allow(unitOfWork, one.act()))
                 .map(TableAct::written)
                 .toList();
     }
@@ -159,7 +169,7 @@ public class MovementImporter implements Importer {
                 new ImportCheck(check, unitOfWork.now(), issued(self), partners.of(self)).steps(),
                 check,
                 packs.packsForFiles(),
-                FileArchive.of(unitOfWork, check.options().text(FileArchive.OPTION)));
+                FileArchive.of(archiveRepository, unitOfWork, check.options().text(FileArchive.OPTION)));
         StatedLots stated = new StatedLots(unitOfWork, lotRepository);
         for (Step step : read) {
             if (step.action() instanceof Action.Release release && step.goods() instanceof Selection.Found found) {
@@ -168,12 +178,11 @@ public class MovementImporter implements Importer {
                                 .inLine(step.row())));
             }
         }
-        StatedGoods.checkLots(new ItemLotQueries(unitOfWork, lotRepository), check, read);
+        StatedGoods.checkLots(itemLotQueries, check, read);
         CheckedSteps steps = movements.check(Step.innermostFirst(
                 read.stream().filter(step -> !check.hasFault(step.row())).toList()));
         new StepReport(check, partners.names(self)).add(steps);
-        return run ->
-                movements.record(steps, (session, write) -> run.whole(session, () -> StepReport.outcome(write.get())));
+        return run -> movements.record(steps, write -> run.whole(() -> StepReport.outcome(write.get())));
     }
 
     private ImportCheck.CodeTable issued(OrganisationId self) {

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Compares the lots that the rows of one file state with the brand's own, and with each other. */
 public final class StatedLots {
@@ -33,12 +32,11 @@ public final class StatedLots {
                 .flatMap(label -> faults.computeIfAbsent(
                         Map.entry(product, release),
                         first -> unitOfWork.readDatabaseOf(
-                                unitOfWork.user().organisation(),
-                                session -> add(session, product, label, release.days()))));
+                                unitOfWork.user().organisation(), () -> add(product, label, release.days()))));
     }
 
-    private Optional<FieldFault> add(Session session, String product, String label, LotDays stated) {
-        Optional<ProductionLot> stored = lotRepository.find(session, product, label);
+    private Optional<FieldFault> add(String product, String label, LotDays stated) {
+        Optional<ProductionLot> stored = lotRepository.find(product, label);
         LotName name = new LotName(product, LotRepository.tidy(label).toLowerCase(Locale.ROOT));
         LotDays known = days.getOrDefault(name, stored.map(ProductionLot::days).orElse(LotDays.NONE));
         days.put(name, known.or(stated));
@@ -47,12 +45,13 @@ public final class StatedLots {
                         stated.expires().isPresent() ? LotForm.EXPIRES : LotForm.BEST_BEFORE,
                         refusal.code(),
                         refusal::sentence))
-                .or(() -> stored.isEmpty() ? LotRepository.damagedBySpreadsheet(session, product, label) : Optional.empty());
+                .or(() -> stored.isEmpty() ? lotRepository.damagedBySpreadsheet(product, label) : Optional.empty());
     }
 
     /** Gives the lots the days that they lack. A release does that itself; this is for items that were released before. */
-    public void store(Session session) {
-        days.forEach((name, stated) -> lotRepository.find(session, name.product(), name.label())
-                .ifPresent(lot -> lotRepository.addDays(session, lot.id(), stated)));
+    public void store() {
+        days.forEach((name, stated) -> lotRepository
+                .find(name.product(), name.label())
+                .ifPresent(lot -> lotRepository.addDays(lot.id(), stated)));
     }
 }

@@ -24,14 +24,20 @@ public class ChoosingFirstProduct {
     private final DescribingProducts describing;
     private final Catalogue catalogue;
     private final ProductDrafts drafts;
+    private final FirstLabelRepository firstLabelRepository;
 
     @Inject
     ChoosingFirstProduct(
-            UnitOfWork unitOfWork, DescribingProducts describing, Catalogue catalogue, ProductDrafts drafts) {
+            UnitOfWork unitOfWork,
+            DescribingProducts describing,
+            Catalogue catalogue,
+            ProductDrafts drafts,
+            FirstLabelRepository firstLabelRepository) {
         this.unitOfWork = unitOfWork;
         this.describing = describing;
         this.catalogue = catalogue;
         this.drafts = drafts;
+        this.firstLabelRepository = firstLabelRepository;
     }
 
     /** The words of the newest draft, such as one prepared with the application, or else of a published product. */
@@ -63,7 +69,8 @@ public class ChoosingFirstProduct {
                     .filter(draft -> draft.equals(ProductWords.of(gtin, draft).sheet()))
                     .ifPresent(draft -> drafts.discard(gtin));
         }
-        unitOfWork.inOwnDatabase(new FirstLabelRow(find(words).orElseThrow().id(), "", "", outboxId)::store);
+        FirstLabelRow chosen = new FirstLabelRow(find(words).orElseThrow().id(), "", "", outboxId);
+        unitOfWork.inTransaction(() -> chosen.store(firstLabelRepository));
         return List.of();
     }
 

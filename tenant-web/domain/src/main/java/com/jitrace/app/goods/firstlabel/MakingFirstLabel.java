@@ -32,6 +32,7 @@ public class MakingFirstLabel {
     private final OrderingPrints prints;
     private final ApprovingAlone alone;
     private final RecordingMovements movements;
+    private final FirstLabelRepository firstLabelRepository;
 
     @Inject
     MakingFirstLabel(
@@ -40,13 +41,15 @@ public class MakingFirstLabel {
             OrderingCodes codes,
             OrderingPrints prints,
             ApprovingAlone alone,
-            RecordingMovements movements) {
+            RecordingMovements movements,
+            FirstLabelRepository firstLabelRepository) {
         this.unitOfWork = unitOfWork;
         this.reading = reading;
         this.codes = codes;
         this.prints = prints;
         this.alone = alone;
         this.movements = movements;
+        this.firstLabelRepository = firstLabelRepository;
     }
 
     /** Returns the faults. */
@@ -61,7 +64,8 @@ public class MakingFirstLabel {
         return switch (codes.order(now.productId(), count)) {
             case OrderingCodes.NotOrdered not -> List.of(FieldFault.of("count", not.code(), not.argument()));
             case OrderingCodes.Ordered ordered -> {
-                unitOfWork.inOwnDatabase(new FirstLabelRow(now.productId(), ordered.ref(), "", 0)::store);
+                unitOfWork.inTransaction(
+                        () -> new FirstLabelRow(now.productId(), ordered.ref(), "", 0).store(firstLabelRepository));
                 yield List.of();
             }
         };
@@ -78,7 +82,8 @@ public class MakingFirstLabel {
             case PrintOutcome.Refused<OrderingPrints.Ordered> refused -> refused.faults();
             case PrintOutcome.Unknown<OrderingPrints.Ordered> unknown -> List.of(FieldFault.of("", "print.unknown"));
             case PrintOutcome.Done<OrderingPrints.Ordered>(OrderingPrints.Ordered ordered) -> {
-                unitOfWork.inOwnDatabase(new FirstLabelRow(now.productId(), now.ref(), ordered.id(), 0)::store);
+                unitOfWork.inTransaction(() ->
+                        new FirstLabelRow(now.productId(), now.ref(), ordered.id(), 0).store(firstLabelRepository));
                 yield alone.isSignInFresh() && alone.labelsLeft() >= now.count() ? approve(ordered) : List.of();
             }
         };
@@ -101,11 +106,12 @@ public class MakingFirstLabel {
         Recorded recorded = movements.record(
                 new ReleaseRange(new Selection.Range(now.ref(), 0, now.count() - 1), Optional.empty()));
         if (recorded instanceof Recorded.Waiting waiting) {
-            unitOfWork.inOwnDatabase(new FirstLabelRow(
-                    now.productId(),
-                    now.ref(),
-                    now.printId(),
-                    waiting.outboxIds().getFirst())::store);
+            unitOfWork.inTransaction(() -> new FirstLabelRow(
+                            now.productId(),
+                            now.ref(),
+                            now.printId(),
+                            waiting.outboxIds().getFirst())
+                    .store(firstLabelRepository));
         }
         return Optional.of(recorded);
     }

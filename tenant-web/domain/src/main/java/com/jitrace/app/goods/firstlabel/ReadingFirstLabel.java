@@ -1,13 +1,16 @@
 package com.jitrace.app.goods.firstlabel;
 
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.firstlabel.FirstLabel.Next;
 import com.jitrace.app.goods.printing.PrintOrder;
 import com.jitrace.app.goods.printing.ReadingPrints;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -16,7 +19,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Finds the next step from the records, so that a step which failed or was undone on another page is offered again. */
 @ApplicationScoped
@@ -27,16 +29,31 @@ public class ReadingFirstLabel {
     private final UnitOfWork unitOfWork;
     private final ReadModelQueries readModelQueries;
     private final ReadingPrints prints;
+    private final ProductRepository productRepository;
+    private final CodeBatchRepository codeBatchRepository;
+    private final FirstLabelRepository firstLabelRepository;
+    private final OutboxRepository outboxRepository;
 
     @Inject
-    ReadingFirstLabel(UnitOfWork unitOfWork, ReadModelQueries readModelQueries, ReadingPrints prints) {
+    ReadingFirstLabel(
+            UnitOfWork unitOfWork,
+            ReadModelQueries readModelQueries,
+            ReadingPrints prints,
+            ProductRepository productRepository,
+            CodeBatchRepository codeBatchRepository,
+            FirstLabelRepository firstLabelRepository,
+            OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
         this.readModelQueries = readModelQueries;
         this.prints = prints;
+        this.productRepository = productRepository;
+        this.codeBatchRepository = codeBatchRepository;
+        this.firstLabelRepository = firstLabelRepository;
+        this.outboxRepository = outboxRepository;
     }
 
     public FirstLabel read() {
-        FirstLabelRow row = unitOfWork.inOwnDatabase(FirstLabelRow::read);
+        FirstLabelRow row = unitOfWork.inTransaction(firstLabelRepository::find);
         Optional<PrintOrder> print = Optional.of(row.printId())
                 .filter(id -> !id.isEmpty())
                 .flatMap(prints::find)
@@ -45,20 +62,19 @@ public class ReadingFirstLabel {
         boolean printedElsewhere = print.isEmpty()
                 && !row.ref().isEmpty()
                 && prints.ofBatch(row.ref()).stream().anyMatch(ReadingFirstLabel::stands);
-        return unitOfWork.inOwnDatabase(session -> {
-            Optional<CodeBatch> batch = Optional.ofNullable(session.find(CodeBatch.class, row.ref()))
-                    .filter(one -> one.state() != CodeBatch.State.GIVEN_UP);
+        return unitOfWork.inTransaction(() -> {
+            Optional<CodeBatch> batch =
+                    codeBatchRepository.find(row.ref()).filter(one -> one.state() != CodeBatch.State.GIVEN_UP);
             long outboxId = row.outboxId() > 0
                     ? row.outboxId()
                     : batch.map(CodeBatch::outboxId).orElse(0L);
-            Optional<OutboxRow> last = Optional.ofNullable(session.find(OutboxRow.class, outboxId));
+            Optional<OutboxRow> last = outboxRepository.find(outboxId);
             boolean refused =
                     last.filter(one -> one.state() == OutboxRow.State.REFUSED).isPresent();
             boolean open = !refused
                     && last.filter(one -> one.state() != OutboxRow.State.FINAL).isPresent();
-            Position at = beforeCodes(session, row, batch.isPresent(), refused)
-                    .orElseGet(() ->
-                            printedElsewhere ? new Position(Next.CODES, false) : withCodes(session, row, print, open));
+            Position at = beforeCodes(row, batch.isPresent(), refused)
+                    .orElseGet(() -> printedElsewhere ? new Position(Next.CODES, false) : withCodes(row, print, open));
             return new FirstLabel(
                     at.next(),
                     at.pending(),
@@ -75,20 +91,20 @@ public class ReadingFirstLabel {
     }
 
     /** Empty once the codes are issued. */
-    private Optional<Position> beforeCodes(Session session, FirstLabelRow row, boolean ordered, boolean refused) {
-        Product product = session.find(Product.class, row.productId());
-        boolean recorded = readModelQueries.product(session, row.productId()).isPresent();
+    private Optional<Position> beforeCodes(FirstLabelRow row, boolean ordered, boolean refused) {
+        Product product = productRepository.find(row.productId()).orElse(null);
+        boolean recorded = readModelQueries.product(row.productId()).isPresent();
         if (product == null || product.isWithdrawn() || (!recorded && refused)) {
             return Optional.of(new Position(Next.PRODUCT, false));
         }
-        if (readModelQueries.batch(session, row.ref()).isPresent()) {
+        if (readModelQueries.batch(row.ref()).isPresent()) {
             return Optional.empty();
         }
         return Optional.of(ordered && !refused ? new Position(Next.LABELS, true) : new Position(Next.CODES, !recorded));
     }
 
-    private Position withCodes(Session session, FirstLabelRow row, Optional<PrintOrder> print, boolean releasing) {
-        List<String> status = Run.within(readModelQueries.runs(session, row.ref(), 0, 0), 0, 0).stream()
+    private Position withCodes(FirstLabelRow row, Optional<PrintOrder> print, boolean releasing) {
+        List<String> status = Run.within(readModelQueries.runs(row.ref(), 0, 0), 0, 0).stream()
                 .map(run -> run.state().status())
                 .toList();
         if (status.contains(ItemState.CANCELLED)) {

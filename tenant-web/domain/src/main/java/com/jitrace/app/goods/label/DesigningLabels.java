@@ -2,7 +2,6 @@ package com.jitrace.app.goods.label;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,18 +24,18 @@ public class DesigningLabels {
 
     private final UnitOfWork unitOfWork;
     private final ProofingLabels proofing;
+    private final LabelDesignRepository labelDesignRepository;
 
     @Inject
-    DesigningLabels(UnitOfWork unitOfWork, ProofingLabels proofing) {
+    DesigningLabels(UnitOfWork unitOfWork, ProofingLabels proofing, LabelDesignRepository labelDesignRepository) {
         this.unitOfWork = unitOfWork;
         this.proofing = proofing;
+        this.labelDesignRepository = labelDesignRepository;
     }
 
     /** The last changed first. */
     public List<Saved> all() {
-        return unitOfWork.inOwnDatabase(session -> Sql.of(
-                        "SELECT id, design FROM label_design ORDER BY changed_at DESC, id")
-                .list(session, row -> new Saved(row.getString(1), LabelDesign.parse(row.getString(2)))));
+        return unitOfWork.inTransaction(() -> labelDesignRepository.all());
     }
 
     /** The standard design for "". */
@@ -71,13 +70,8 @@ public class DesigningLabels {
             return new NotSaved(faults);
         }
         Saved saved = new Saved(id.isEmpty() ? unitOfWork.newId() : id, design);
-        return unitOfWork.inOwnDatabase(session -> {
-            Sql.of(
-                            "INSERT INTO label_design (id, design, changed_at) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE design = VALUES(design), changed_at = VALUES(changed_at)",
-                            saved.id(),
-                            design.stored(),
-                            unitOfWork.now())
-                    .execute(session);
+        return unitOfWork.inTransaction(() -> {
+            labelDesignRepository.store(saved.id(), design.stored(), unitOfWork.now());
             return saved;
         });
     }
@@ -85,8 +79,8 @@ public class DesigningLabels {
     /** False when there is no such design. */
     public boolean delete(String id) {
         return find(id).isPresent()
-                && unitOfWork.inOwnDatabase(session -> {
-                    Sql.of("DELETE FROM label_design WHERE id = ?", id).execute(session);
+                && unitOfWork.inTransaction(() -> {
+                    labelDesignRepository.delete(id);
                     return true;
                 });
     }

@@ -14,7 +14,9 @@ public record PrintedLot(String name, Optional<LocalDate> expires, Optional<Loca
 
     public static PrintedLot of(ProductionLot lot) {
         return new PrintedLot(
-                LotRepository.tidy(lot.label()), lot.days().expires(), lot.days().bestBefore());
+                LotRepository.tidy(lot.label()),
+                lot.days().expires(),
+                lot.days().bestBefore());
     }
 
     /** The day that a label shows: the expiry, or else the best-before day. */

@@ -1,7 +1,8 @@
 package com.jitrace.app.goods.label;
 
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.LabelAddresses;
 import com.jitrace.app.goods.context.ProductLabels;
 import com.jitrace.app.goods.lot.LotRepository;
@@ -9,7 +10,6 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
@@ -31,14 +31,25 @@ public class ProofingLabels {
     private final LabelAddresses addresses;
     private final ProductLabels packs;
     private final LotRepository lotRepository;
+    private final ProductRepository productRepository;
+    private final CodeBatchRepository codeBatchRepository;
 
     @Inject
-    ProofingLabels(UnitOfWork unitOfWork, BrandLogos logos, LabelAddresses addresses, ProductLabels packs, LotRepository lotRepository) {
+    ProofingLabels(
+            UnitOfWork unitOfWork,
+            BrandLogos logos,
+            LabelAddresses addresses,
+            ProductLabels packs,
+            LotRepository lotRepository,
+            ProductRepository productRepository,
+            CodeBatchRepository codeBatchRepository) {
         this.unitOfWork = unitOfWork;
         this.logos = logos;
         this.addresses = addresses;
         this.packs = packs;
         this.lotRepository = lotRepository;
+        this.productRepository = productRepository;
+        this.codeBatchRepository = codeBatchRepository;
     }
 
     /** With a sample product and no lot. */
@@ -53,9 +64,9 @@ public class ProofingLabels {
 
     /** @param lotName of one of the product's lots, or "" */
     public LabelProof ofBatch(LabelDesign design, String ref, String lotName) {
-        Optional<Product> found =
-                unitOfWork.inOwnDatabase(session -> Optional.ofNullable(session.find(CodeBatch.class, Sql.ascii(ref)))
-                        .map(batch -> session.find(Product.class, batch.productId())));
+        Optional<Product> found = unitOfWork.inTransaction(() -> codeBatchRepository
+                .find(ref)
+                .map(batch -> productRepository.find(batch.productId()).orElse(null)));
         return found.map(product -> ofProduct(design, product, lotName))
                 .orElseGet(() -> LabelProof.Unprintable.of("batch", "capture.unknown-batch"));
     }
@@ -64,8 +75,8 @@ public class ProofingLabels {
     public LabelProof ofProduct(LabelDesign design, Product product, String lotName) {
         Optional<PrintedLot> lot = lotName.isEmpty()
                 ? Optional.of(PrintedLot.NONE)
-                : unitOfWork.inOwnDatabase(
-                        session -> lotRepository.find(session, product.id(), lotName).map(PrintedLot::of));
+                : unitOfWork.inTransaction(
+                        () -> lotRepository.find(product.id(), lotName).map(PrintedLot::of));
         if (lot.isEmpty()) {
             return LabelProof.Unprintable.of("lot", "labels.lot-unknown", lotName);
         }

@@ -14,7 +14,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Opens the lots that a contract manufacturer names. Only the brand can put a lot on the chain, so the release waits until it has. */
 @ApplicationScoped
@@ -25,24 +24,29 @@ public class ContractLots implements PreSubmitDelivery {
     private final Organisations organisations;
     private final LotRepository lotRepository;
     private final Outbox outbox;
+    private final PartQueries partQueries;
 
     @Inject
-    ContractLots(UnitOfWork unitOfWork, Organisations organisations, LotRepository lotRepository, Outbox outbox) {
+    ContractLots(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            LotRepository lotRepository,
+            Outbox outbox,
+            PartQueries partQueries) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.lotRepository = lotRepository;
         this.outbox = outbox;
+        this.partQueries = partQueries;
     }
 
     /** Returns the lot's id; repeatable. The caller has checked that the user may release this product. Call it outside transactions. */
     public String open(OrganisationId brand, String product, String label, LotDays days) {
         String party = organisations.brandParty(brand);
-        return unitOfWork.inDatabaseOf(brand, session -> {
-            LotRepository.Named lot = lotRepository.named(session, product, label);
-            lotRepository.addDays(session, lot.id(), days);
-            lot.opening()
-                    .ifPresent(
-                            opening -> outbox.add(session, brand, party, "lot", unitOfWork.user(), List.of(opening)));
+        return unitOfWork.inDatabaseOf(brand, () -> {
+            LotRepository.Named lot = lotRepository.named(product, label);
+            lotRepository.addDays(lot.id(), days);
+            lot.opening().ifPresent(opening -> outbox.add(brand, party, "lot", unitOfWork.user(), List.of(opening)));
             return lot.id();
         });
     }
@@ -60,14 +64,14 @@ public class ContractLots implements PreSubmitDelivery {
                 .filter(this::concerns)
                 .flatMap(release -> ((Release) release).lot().stream())
                 .collect(Collectors.toSet());
-        if (!named.isEmpty() && unitOfWork.inDatabaseOf(tenant, session -> isAnyPending(session, named))) {
+        if (!named.isEmpty() && unitOfWork.inDatabaseOf(tenant, () -> isAnyPending(named))) {
             throw new PreSubmitDelivery.TooEarly();
         }
     }
 
-    private boolean isAnyPending(Session brand, Set<String> named) {
-        return named.stream().anyMatch(id -> new PartQueries(brand).lot(id).isEmpty())
-                && outbox.allOnTheirWay(brand, List.of(), PENDING_ROWS_MAX)
+    private boolean isAnyPending(Set<String> named) {
+        return named.stream().anyMatch(id -> partQueries.lot(id).isEmpty())
+                && outbox.allOnTheirWay(List.of(), PENDING_ROWS_MAX)
                         .map(rows -> rows.stream()
                                 .flatMap(row -> row.statements().stream())
                                 .anyMatch(one -> one instanceof Lot lot && named.contains(lot.lot())))

@@ -3,18 +3,19 @@ package com.jitrace.app.goods.lot;
 import com.jitrace.app.extension.EnabledPacks;
 import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.StoredValues;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.RunRepository;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.chain.entry.Statement;
@@ -62,14 +63,25 @@ public class DatingLots {
     private final LotRepository lotRepository;
     private final Outbox outbox;
     private final EnabledPacks packs;
+    private final Session session;
+    private final ProductRepository productRepository;
 
     @Inject
-    DatingLots(UnitOfWork unitOfWork, Organisations organisations, LotRepository lotRepository, Outbox outbox, EnabledPacks packs) {
+    DatingLots(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            LotRepository lotRepository,
+            Outbox outbox,
+            EnabledPacks packs,
+            Session session,
+            ProductRepository productRepository) {
         this.packs = packs;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.lotRepository = lotRepository;
         this.outbox = outbox;
+        this.session = session;
+        this.productRepository = productRepository;
     }
 
     /**
@@ -81,29 +93,18 @@ public class DatingLots {
     public List<LotRow> list(String text, int offset, int rowsMax) {
         return rows(Sql.of(
                 "? ORDER BY l.created_at DESC, l.id LIMIT ? OFFSET ?",
-                source(text, ""),
+                LotRepository.source(text, ""),
                 Math.min(rowsMax, ROWS_MAX),
                 offset));
-    }
-
-    /** How many items of a row of runs count. */
-    private static Sql itemsOfRow(boolean withSold) {
-        return withSold
-                ? Sql.of("last_index - first_index + 1")
-                : Sql.of("IF(status = 'released', ?, NULL)", RunRepository.UNMARKED_ITEMS);
-    }
-
-    private static Sql items(boolean withSold) {
-        return Sql.of("(SELECT SUM(?) FROM rm_run r WHERE r.lot = l.id)", itemsOfRow(withSold));
     }
 
     private List<LotRow> rows(Sql source) {
         Sql query = Sql.of(
                 "SELECT l.id, p.id, p.name, p.gtin, l.label, l.made_on, l.expires_on, l.best_before, ?, ?, l.attributes FROM ?",
-                items(true),
-                items(false),
+                LotQueries.items(true),
+                LotQueries.items(false),
                 source);
-        return unitOfWork.inOwnDatabase(session -> query.list(
+        return unitOfWork.inTransaction(() -> query.list(
                 session,
                 row -> new LotRow(
                         row.getString(1),
@@ -118,33 +119,12 @@ public class DatingLots {
     }
 
     public ListRows<LotRow> page(ListQuery query) {
-        SqlList list = new SqlList("l.id", source(query.text(), query.sort()), "l.created_at DESC, l.id")
-                .sortable("lot", "l.label")
-                .sortable("product", "p.name")
-                .sortable("made", "l.made_on")
-                .sortable("expires", "l.expires_on")
-                .sortable("bestBefore", "l.best_before")
-                .sortable("items", "s.total")
-                .sortable("unsold", "s.total");
+
         return unitOfWork
-                .inOwnDatabase(session -> list.keys(session, query))
+                .inTransaction(() -> lotRepository.pageIds(query))
                 .load(ids -> rows(Sql.of(
                         "production_lot l JOIN product p ON p.id = l.product_id WHERE ?",
                         SqlList.inOrder("l.id", ids))));
-    }
-
-    private static Sql source(String text, String sort) {
-        // one pass over the runs is faster than a look-up for each lot
-        Sql sums = Sql.of(
-                "LEFT JOIN (SELECT lot, SUM(?) AS total FROM rm_run USE INDEX (PRIMARY) GROUP BY lot) s ON s.lot = l.id",
-                itemsOfRow(sort.equals("items")));
-        return Sql.of(
-                "production_lot l JOIN product p ON p.id = l.product_id ? WHERE l.label COLLATE utf8mb4_unicode_ci LIKE ? OR p.name LIKE ? OR p.gtin LIKE ? OR l.id = ?",
-                List.of("items", "unsold").contains(sort) ? sums : Sql.of(""),
-                Sql.containing(text),
-                Sql.containing(text),
-                Sql.containing(Sql.ascii(text)),
-                Sql.ascii(text));
     }
 
     /** What packs and the brand add to a lot. */
@@ -160,26 +140,24 @@ public class DatingLots {
     ListOutcome store(List<Typed> rows, ImportRun run) {
         List<FieldSet> fields = fields();
         String brand = organisations.brandParty(unitOfWork.user().organisation());
-        return unitOfWork.inOwnDatabase(session -> run.whole(session, () -> {
+        return unitOfWork.inTransaction(() -> run.whole(() -> {
             List<FieldFault> faults = new ArrayList<>();
-            List<Checked> all = checkAll(session, rows, fields, faults::add);
-            return faults.isEmpty() ? write(session, brand, all) : new ListOutcome.NotStored(faults);
+            List<Checked> all = checkAll(rows, fields, faults::add);
+            return faults.isEmpty() ? write(brand, all) : new ListOutcome.NotStored(faults);
         }));
     }
 
     List<Checked> preview(List<Typed> rows, Consumer<FieldFault> faults) {
         List<FieldSet> fields = fields();
-        return unitOfWork.readDatabaseOf(
-                unitOfWork.user().organisation(), session -> checkAll(session, rows, fields, faults));
+        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> checkAll(rows, fields, faults));
     }
 
-    private List<Checked> checkAll(
-            Session session, List<Typed> rows, List<FieldSet> fields, Consumer<FieldFault> faults) {
+    private List<Checked> checkAll(List<Typed> rows, List<FieldSet> fields, Consumer<FieldFault> faults) {
         Map<String, Integer> lines = new HashMap<>();
         List<Checked> all = new ArrayList<>();
         for (Typed row : rows) {
             Consumer<FieldFault> ofRow = fault -> faults.accept(fault.inLine(row.line()));
-            check(session, row, fields, ofRow).ifPresent(one -> {
+            check(row, fields, ofRow).ifPresent(one -> {
                 all.add(one);
                 Optional.ofNullable(lines.putIfAbsent(
                                 one.product() + LotRepository.tidy(one.label()).toLowerCase(Locale.ROOT), row.line()))
@@ -189,11 +167,10 @@ public class DatingLots {
         return all;
     }
 
-    private Optional<Checked> check(Session session, Typed row, List<FieldSet> fields, Consumer<FieldFault> faults) {
+    private Optional<Checked> check(Typed row, List<FieldSet> fields, Consumer<FieldFault> faults) {
         LotForm form = row.form();
-        String named = Gtin.read(form.product()).map(Gtin::value).orElse(Sql.ascii(form.product()));
-        List<String> products = Sql.of("SELECT id FROM product WHERE gtin = ? OR id = ?", named, named)
-                .texts(session);
+        String named = Gtin.read(form.product()).map(Gtin::value).orElse(AsciiColumn.searchValue(form.product()));
+        List<String> products = productRepository.idsByGtinOrId(named);
         if (products.isEmpty() || !LotRepository.isLabel(form.lot())) {
             faults.accept(
                     products.isEmpty()
@@ -202,9 +179,9 @@ public class DatingLots {
                                     .withCode("capture.lot-form"));
             return Optional.empty();
         }
-        Optional<ProductionLot> known = lotRepository.find(session, products.getFirst(), form.lot());
+        Optional<ProductionLot> known = lotRepository.find(products.getFirst(), form.lot());
         if (known.isEmpty() && row.line() > 0) {
-            LotRepository.damagedBySpreadsheet(session, products.getFirst(), form.lot()).ifPresent(faults);
+            lotRepository.damagedBySpreadsheet(products.getFirst(), form.lot()).ifPresent(faults);
         }
         return Optional.of(new Checked(
                 row.line(),
@@ -215,7 +192,7 @@ public class DatingLots {
                 form.attributesOver(known.map(ProductionLot::attributes).orElse(Map.of()), fields, faults)));
     }
 
-    private ListOutcome write(Session session, String brand, List<Checked> all) {
+    private ListOutcome write(String brand, List<Checked> all) {
         int changed = (int) all.stream()
                 .filter(one -> one.known()
                         .filter(lot -> !lot.days().equals(one.days())
@@ -225,15 +202,15 @@ public class DatingLots {
         List<Statement> openings = new ArrayList<>();
         List<String> ids = new ArrayList<>();
         for (Checked one : all) {
-            LotRepository.Named named = lotRepository.named(session, one.product(), one.label());
+            LotRepository.Named named = lotRepository.named(one.product(), one.label());
             named.opening().ifPresent(openings::add);
-            ProductionLot lot = session.find(ProductionLot.class, named.id());
+            ProductionLot lot = lotRepository.findProductionLot(named.id()).orElseThrow();
             lot.date(one.days());
             lot.describe(one.attributes());
             ids.add(named.id());
         }
         if (!openings.isEmpty()) {
-            outbox.add(session, unitOfWork.user().organisation(), brand, "lot", unitOfWork.user(), openings);
+            outbox.add(unitOfWork.user().organisation(), brand, "lot", unitOfWork.user(), openings);
         }
         return new ListOutcome.Stored(ids, openings.size(), changed, List.of());
     }

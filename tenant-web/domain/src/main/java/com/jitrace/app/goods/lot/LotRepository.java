@@ -2,6 +2,9 @@ package com.jitrace.app.goods.lot;
 
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.Commitments;
@@ -29,6 +32,7 @@ import org.hibernate.Session;
 /** A brand's production lots. The chain has a random id and a commitment; the label stays in the brand's database. */
 @ApplicationScoped
 public class LotRepository {
+
     public static final int LABEL_CHARACTERS_MAX = 40;
 
     /** The act that names the lot of released items. */
@@ -58,12 +62,14 @@ public class LotRepository {
     private final Clock clock;
     private final Commitments commitments;
     private final Ids ids;
+    private final Session session;
 
     @Inject
-    LotRepository(Clock clock, Commitments commitments, Ids ids) {
+    LotRepository(Clock clock, Commitments commitments, Ids ids, Session session) {
         this.clock = clock;
         this.commitments = commitments;
         this.ids = ids;
+        this.session = session;
     }
 
     public static boolean isLabel(String typed) {
@@ -71,43 +77,43 @@ public class LotRepository {
     }
 
     /** The product's lot with this label in any spelling, or a new one. */
-    public Named named(Session session, String product, String typed) {
+    public Named named(String product, String typed) {
         String label = tidy(typed);
-        Optional<ProductionLot> known = find(session, product, label);
+        Optional<ProductionLot> known = find(product, label);
         if (known.isPresent()) {
             return new Named(known.get().id(), Optional.empty());
         }
         String id = ids.next();
         session.persist(new ProductionLot(id, product, label, clock.millis()));
-        String commitment = commitments.createCommitment(session, CanonicalJson.EMPTY.with("lot", label));
+        String commitment = commitments.createCommitment(CanonicalJson.EMPTY.with("lot", label));
         return new Named(id, Optional.of(new Lot(id, product, Optional.of(commitment))));
     }
 
     /** The product's lot with this label in any spelling. */
-    public Optional<ProductionLot> find(Session session, String product, String typed) {
+    public Optional<ProductionLot> find(String product, String typed) {
         return session.createQuery(
                         "from ProductionLot l where l.productId = :product and l.label = :label", ProductionLot.class)
                 .setParameter("product", product)
                 .setParameter("label", tidy(typed))
                 .uniqueResultOptional()
-                .or(() -> labelled(session, typed).stream()
+                .or(() -> labelled(typed).stream()
                         .filter(lot -> lot.productId().equals(product))
                         .findFirst());
     }
 
     /** Gives a lot those of these days that it lacks; the others never change in passing. */
-    public void addDays(Session session, String id, LotDays days) {
+    public void addDays(String id, LotDays days) {
         ProductionLot lot = session.find(ProductionLot.class, id);
         lot.date(lot.days().or(days));
     }
 
     /** The printed label of a lot, if this organisation knows it. */
-    public Optional<String> label(Session session, String id) {
+    public Optional<String> label(String id) {
         return Optional.ofNullable(session.find(ProductionLot.class, id)).map(ProductionLot::label);
     }
 
     /** The lots with this label, of any product, oldest first. Capitals, widths and the kinds of blanks and dashes do not matter. */
-    public List<ProductionLot> labelled(Session session, String label) {
+    public List<ProductionLot> labelled(String label) {
         // stored labels may have any spelling, so the database only narrows them down to those with these letters and
         // digits
         String alike = tidy(label)
@@ -126,7 +132,7 @@ public class LotRepository {
     }
 
     /** Why a file's label that names no lot of the product should not open one. */
-    public static Optional<FieldFault> damagedBySpreadsheet(Session session, String product, String typed) {
+    public Optional<FieldFault> damagedBySpreadsheet(String product, String typed) {
         String label = tidy(typed);
         if (Table.isShortened(label)) {
             return Optional.of(FieldFault.of("lot", "lots.shortened", label));
@@ -151,7 +157,7 @@ public class LotRepository {
     }
 
     /** The lots of a product, newest first. */
-    public List<ProductionLot> of(Session session, String product) {
+    public List<ProductionLot> of(String product) {
         return session.createQuery(
                         "from ProductionLot l where l.productId = :product order by l.createdAt desc",
                         ProductionLot.class)
@@ -165,10 +171,40 @@ public class LotRepository {
     }
 
     /** The printed labels of these lots by their ids. */
-    public static Map<String, String> labels(Session session, Collection<String> ids) {
+    public Map<String, String> labels(Collection<String> ids) {
         return Sql.of("SELECT id, label FROM production_lot WHERE id IN (?)", ids)
                 .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    static Sql source(String text, String sort) {
+        // one pass over the runs is faster than a look-up for each lot
+        Sql sums = Sql.of(
+                "LEFT JOIN (SELECT lot, SUM(?) AS total FROM rm_run USE INDEX (PRIMARY) GROUP BY lot) s ON s.lot = l.id",
+                LotQueries.itemsOfRow(sort.equals("items")));
+        return Sql.of(
+                "production_lot l JOIN product p ON p.id = l.product_id ? WHERE l.label COLLATE utf8mb4_unicode_ci LIKE ? OR p.name LIKE ? OR p.gtin LIKE ? OR l.id = ?",
+                List.of("items", "unsold").contains(sort) ? sums : Sql.of(""),
+                Sql.containing(text),
+                Sql.containing(text),
+                Sql.containing(Sql.ascii(text)),
+                Sql.ascii(text));
+    }
+
+    public Optional<ProductionLot> findProductionLot(String id) {
+        return Optional.ofNullable(session.find(ProductionLot.class, id));
+    }
+
+    ListRows<String> pageIds(ListQuery query) {
+        SqlList list = new SqlList("l.id", source(query.text(), query.sort()), "l.created_at DESC, l.id")
+                .sortable("lot", "l.label")
+                .sortable("product", "p.name")
+                .sortable("made", "l.made_on")
+                .sortable("expires", "l.expires_on")
+                .sortable("bestBefore", "l.best_before")
+                .sortable("items", "s.total")
+                .sortable("unsold", "s.total");
+        return list.keys(session, query);
     }
 }

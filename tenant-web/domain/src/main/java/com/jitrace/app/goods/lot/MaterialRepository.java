@@ -1,12 +1,22 @@
 package com.jitrace.app.goods.lot;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
 /** The units of a brand's products, in the caller's transaction on its database. What has none is counted in pieces. */
-public record MaterialRepository(Session session) {
+@Dependent
+public class MaterialRepository {
     public static final List<String> EXPORTED_TABLES = List.of("material");
+
+    private final Session session;
+
+    @Inject
+    MaterialRepository(Session session) {
+        this.session = session;
+    }
 
     public MaterialUnit ofProduct(String product) {
         return of(Sql.ascii(product));

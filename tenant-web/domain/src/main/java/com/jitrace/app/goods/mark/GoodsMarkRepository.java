@@ -1,8 +1,13 @@
 package com.jitrace.app.goods.mark;
 
 import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +16,9 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** A brand's marks of goods, in the caller's transaction on its database. An item has one mark; its own goes before its product's. */
-public record GoodsMarkRepository(Session session) {
+@Dependent
+public class GoodsMarkRepository {
+
     /** These hold no secrets, and go whole into the organisation's export. */
     public static final List<String> EXPORTED_TABLES = List.of("goods_mark", "goods_mark_item");
 
@@ -21,6 +28,13 @@ public record GoodsMarkRepository(Session session) {
     private static final String ITEMS = "goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id";
 
     private record Row(int firstIndex, int lastIndex, long markId) {}
+
+    private final Session session;
+
+    @Inject
+    GoodsMarkRepository(Session session) {
+        this.session = session;
+    }
 
     /** The condition that some item of this batch may have a mark. */
     public static Sql anyOf(String ref, String productId) {
@@ -165,5 +179,24 @@ public record GoodsMarkRepository(Session session) {
                                 some.ref(), some.span().first(), some.span().last(), id))
                         .toList(),
                 "");
+    }
+
+    ListRows<String> pageIds(ListQuery query) {
+        SqlList list = new SqlList(
+                        "id",
+                        Sql.of("goods_mark WHERE ?", SqlList.containing(query.text(), "title, words, who")),
+                        "lifted_at > 0, id DESC")
+                .sortable("goods", "title")
+                .sortable("state", "mark")
+                .sortable("when", "marked_at");
+        return list.keys(session, query);
+    }
+
+    List<MarkedGoods> findInOrder(List<String> ids) {
+        return this.where(SqlList.inOrder("id", ids));
+    }
+
+    List<MarkedGoods> list(int rowsMax, int offset) {
+        return this.newestFirst(Sql.of("LIMIT ? OFFSET ?", rowsMax, offset));
     }
 }

@@ -11,7 +11,7 @@ import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -22,7 +22,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Finds the goods that the signed-in brand means for a mark. */
 @ApplicationScoped
@@ -44,13 +43,20 @@ class MarkTargets {
     private final SelectionResolver selections;
     private final Catalogue catalogue;
     private final ReadModelQueries readModelQueries;
+    private final DespatchNumberQueries despatchNumberQueries;
 
     @Inject
-    MarkTargets(UnitOfWork unitOfWork, SelectionResolver selections, Catalogue catalogue, ReadModelQueries readModelQueries) {
+    MarkTargets(
+            UnitOfWork unitOfWork,
+            SelectionResolver selections,
+            Catalogue catalogue,
+            ReadModelQueries readModelQueries,
+            DespatchNumberQueries despatchNumberQueries) {
         this.unitOfWork = unitOfWork;
         this.selections = selections;
         this.catalogue = catalogue;
         this.readModelQueries = readModelQueries;
+        this.despatchNumberQueries = despatchNumberQueries;
     }
 
     Target find(GoodsName name) {
@@ -64,10 +70,10 @@ class MarkTargets {
                         .map(String::strip)
                         .filter(line -> !line.isEmpty())
                         .toList());
-            case DESPATCH -> ofDespatch(unitOfWork.inOwnDatabase(session -> new DespatchNumberQueries(session).sentAs(text)));
+            case DESPATCH -> ofDespatch(unitOfWork.inTransaction(() -> despatchNumberQueries.sentAs(text)));
             case BATCH ->
                 unitOfWork
-                        .inOwnDatabase(session -> readModelQueries.batch(session, Sql.ascii(text)))
+                        .inTransaction(() -> readModelQueries.batch(AsciiColumn.searchValue(text)))
                         .map(batch -> Target.of(batch.ref(), Pieces.of(batch.ref(), 0, batch.count() - 1)))
                         .orElseGet(() -> Target.refused("goods-mark.no-batch"));
             case PRODUCT ->
@@ -79,9 +85,9 @@ class MarkTargets {
     }
 
     /** Those of the items that a buyer has by the record. */
-    Pieces sold(Session session, Pieces items) {
+    Pieces sold(Pieces items) {
         return items.and(Pieces.of(items.refs().stream()
-                .flatMap(ref -> readModelQueries.runs(session, ref).stream()
+                .flatMap(ref -> readModelQueries.runs(ref).stream()
                         .filter(run -> run.state().status().equals(ItemState.SOLD))
                         .map(run -> new Pieces.Stretch(ref, new Run.Span(run.first(), run.last()))))
                 .toList()));

@@ -11,15 +11,12 @@ import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Marks a brand's goods as lost, stolen or testers, and lifts such marks. Consumers' pages follow at once. */
 @ApplicationScoped
@@ -47,13 +44,20 @@ public class MarkingGoods {
     private final MarkTargets targets;
     private final Events events;
     private final SecurityLog log;
+    private final GoodsMarkRepository goodsMarkRepository;
 
     @Inject
-    MarkingGoods(UnitOfWork unitOfWork, MarkTargets targets, Events events, SecurityLog log) {
+    MarkingGoods(
+            UnitOfWork unitOfWork,
+            MarkTargets targets,
+            Events events,
+            SecurityLog log,
+            GoodsMarkRepository goodsMarkRepository) {
         this.unitOfWork = unitOfWork;
         this.targets = targets;
         this.events = events;
         this.log = log;
+        this.goodsMarkRepository = goodsMarkRepository;
     }
 
     /**
@@ -71,27 +75,26 @@ public class MarkingGoods {
         if (!target.refusals().isEmpty()) {
             return new NotMarked(target.refusals());
         }
-        return unitOfWork.inOwnDatabase(session -> {
-            Outcome outcome =
-                    mark == GoodsMark.NONE ? lift(session, target) : set(session, target, mark, words.strip());
+        return unitOfWork.inTransaction(() -> {
+            Outcome outcome = mark == GoodsMark.NONE ? lift(target) : set(target, mark, words.strip());
             if (outcome instanceof Marked) {
-                publish(session, mark, target.title());
+                publish(mark, target.title());
             }
             return outcome;
         });
     }
 
-    private Outcome set(Session session, MarkTargets.Target target, GoodsMark mark, String words) {
-        Pieces sold = mark.isLoss() ? targets.sold(session, target.items()) : Pieces.NONE;
+    private Outcome set(MarkTargets.Target target, GoodsMark mark, String words) {
+        Pieces sold = mark.isLoss() ? targets.sold(target.items()) : Pieces.NONE;
         Pieces items = target.items().without(sold);
         if (items.isEmpty() && target.productId().isEmpty()) {
             return new NotMarked(sold.isEmpty() ? "goods-mark.no-goods" : "goods-mark.all-sold");
         }
         long now = unitOfWork.now();
-        GoodsMarkRepository marks = new GoodsMarkRepository(session);
-        marks.remove(items, now);
-        marks.remove(target.productId(), now);
-        long id = marks.add(
+
+        goodsMarkRepository.remove(items, now);
+        goodsMarkRepository.remove(target.productId(), now);
+        long id = goodsMarkRepository.add(
                 new MarkedGoods(
                         0,
                         mark,
@@ -106,49 +109,40 @@ public class MarkingGoods {
         return new Marked(Optional.of(id), items.count(), sold.count());
     }
 
-    private Outcome lift(Session session, MarkTargets.Target target) {
-        GoodsMarkRepository marks = new GoodsMarkRepository(session);
-        int items = marks.remove(target.items(), unitOfWork.now());
-        return items > 0 || marks.remove(target.productId(), unitOfWork.now())
+    private Outcome lift(MarkTargets.Target target) {
+
+        int items = goodsMarkRepository.remove(target.items(), unitOfWork.now());
+        return items > 0 || goodsMarkRepository.remove(target.productId(), unitOfWork.now())
                 ? new Marked(Optional.empty(), items, 0)
                 : new NotMarked("goods-mark.not-marked");
     }
 
     /** Lifts a statement from all its goods; false if there is none with this id. */
     public boolean lift(long id) {
-        return unitOfWork.inOwnDatabase(session -> {
-            GoodsMarkRepository marks = new GoodsMarkRepository(session);
-            Optional<MarkedGoods> found = marks.find(id);
+        return unitOfWork.inTransaction(() -> {
+            Optional<MarkedGoods> found = goodsMarkRepository.find(id);
             found.filter(marked -> marked.liftedAt() == 0).ifPresent(marked -> {
-                marks.lift(id, unitOfWork.now());
-                publish(session, GoodsMark.NONE, marked.title());
+                goodsMarkRepository.lift(id, unitOfWork.now());
+                publish(GoodsMark.NONE, marked.title());
             });
             return found.isPresent();
         });
     }
 
     public ListRows<MarkedGoods> page(ListQuery query) {
-        SqlList list = new SqlList(
-                        "id",
-                        Sql.of("goods_mark WHERE ?", SqlList.containing(query.text(), "title, words, who")),
-                        "lifted_at > 0, id DESC")
-                .sortable("goods", "title")
-                .sortable("state", "mark")
-                .sortable("when", "marked_at");
+
         return unitOfWork
-                .inOwnDatabase(session -> list.keys(session, query))
-                .load(ids ->
-                        unitOfWork.inOwnDatabase(session -> new GoodsMarkRepository(session).where(SqlList.inOrder("id", ids))));
+                .inTransaction(() -> goodsMarkRepository.pageIds(query))
+                .load(ids -> unitOfWork.inTransaction(() -> goodsMarkRepository.findInOrder(ids)));
     }
 
     public List<MarkedGoods> list(int offset, int rowsMax) {
-        return unitOfWork.inOwnDatabase(
-                session -> new GoodsMarkRepository(session).newestFirst(Sql.of("LIMIT ? OFFSET ?", rowsMax, offset)));
+        return unitOfWork.inTransaction(() -> goodsMarkRepository.list(rowsMax, offset));
     }
 
-    private void publish(Session session, GoodsMark mark, String title) {
-        events.publish(session, new GoodsMarked(unitOfWork.newId()));
-        log.record(session, unitOfWork.user(), SecurityEvent.Kind.GOODS_MARKED, mark + ": " + title);
+    private void publish(GoodsMark mark, String title) {
+        events.publish(new GoodsMarked(unitOfWork.newId()));
+        log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.GOODS_MARKED, mark + ": " + title);
     }
 
     @Produces

@@ -1,12 +1,23 @@
 package com.jitrace.app.goods.media;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.hibernate.Session;
 
 /** The names in uploaded ZIP files, in the caller's transaction. */
-record ArchiveRepository(Session session) {
+@Dependent
+public class ArchiveRepository {
+
+    private final Session session;
+
+    @Inject
+    ArchiveRepository(Session session) {
+        this.session = session;
+    }
+
     void add(String id, List<ArchiveEntry> entries, long now) {
         Sql.insert(
                 session,

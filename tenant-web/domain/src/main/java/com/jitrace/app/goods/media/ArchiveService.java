@@ -61,11 +61,13 @@ public class ArchiveService {
     private final Set<OrganisationId> uploading = ConcurrentHashMap.newKeySet();
     private final UnitOfWork unitOfWork;
     private final TakingFiles takingFiles;
+    private final ArchiveRepository archiveRepository;
 
     @Inject
-    ArchiveService(UnitOfWork unitOfWork, TakingFiles takingFiles) {
+    ArchiveService(UnitOfWork unitOfWork, TakingFiles takingFiles, ArchiveRepository archiveRepository) {
         this.unitOfWork = unitOfWork;
         this.takingFiles = takingFiles;
+        this.archiveRepository = archiveRepository;
     }
 
     /** Throws {@link Busy} while the organisation uploads another ZIP file, or too many others do. */
@@ -104,8 +106,8 @@ public class ArchiveService {
                 entries.add(ArchiveEntry.of(entry.getName(), take(zip, entry)));
             }
             String id = unitOfWork.newId();
-            return unitOfWork.inOwnDatabase(session -> {
-                new ArchiveRepository(session).add(id, entries, unitOfWork.now());
+            return unitOfWork.inTransaction(() -> {
+                archiveRepository.add(id, entries, unitOfWork.now());
                 return new Stored(id, entries);
             });
         } catch (IOException e) {

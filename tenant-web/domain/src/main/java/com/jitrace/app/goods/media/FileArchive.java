@@ -46,12 +46,10 @@ public final class FileArchive {
     }
 
     /** @param id "" if no ZIP file came with the sheet. Call it outside transactions. */
-    public static FileArchive of(UnitOfWork unitOfWork, String id) {
+    public static FileArchive of(ArchiveRepository archiveRepository, UnitOfWork unitOfWork, String id) {
         return new FileArchive(
                 !id.isEmpty(),
-                id.isEmpty()
-                        ? List.of()
-                        : unitOfWork.inOwnDatabase(session -> new ArchiveRepository(session).entries(id)));
+                id.isEmpty() ? List.of() : unitOfWork.inTransaction(() -> archiveRepository.entries(id)));
     }
 
     private static void add(Map<String, Set<ArchiveEntry>> index, String key, ArchiveEntry entry) {

@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.media;
 
 import com.jitrace.app.goods.media.kind.Kind;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,13 +17,14 @@ final class MediaFileRepository {
 
     private static final int FORGOTTEN_AT_ONCE_MAX = 50;
 
-    private final Session session;
     private final long now;
     private final MediaSpace space;
+    private final Session session;
 
     /** Waits for other transactions that are adding files. */
     MediaFileRepository(Session session, long now) {
         this.session = session;
+
         this.now = now;
         this.space = session.find(MediaSpace.class, MediaSpace.ROW, LockModeType.PESSIMISTIC_WRITE);
     }
@@ -79,5 +82,20 @@ final class MediaFileRepository {
                     session.remove(file);
                     space.free(file.bytes());
                 });
+    }
+
+    /** Holds what each {@link MediaFileRepository} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final Session session;
+
+        @Inject
+        Factory(Session session) {
+            this.session = session;
+        }
+
+        MediaFileRepository create(long now) {
+            return new MediaFileRepository(session, now);
+        }
     }
 }

@@ -9,12 +9,10 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Stores a brand's pictures in the brand's own database, so that they can be exported and deleted with it. */
 @ApplicationScoped
@@ -39,12 +37,21 @@ public class Pictures {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
+    private final MediaSpaceRepository mediaSpaceRepository;
+    private final PictureRepository pictureRepository;
 
     @Inject
-    Pictures(Databases databases, CurrentUser user, Clock clock) {
+    Pictures(
+            Databases databases,
+            CurrentUser user,
+            Clock clock,
+            MediaSpaceRepository mediaSpaceRepository,
+            PictureRepository pictureRepository) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
+        this.mediaSpaceRepository = mediaSpaceRepository;
+        this.pictureRepository = pictureRepository;
     }
 
     /** Stores an uploaded picture. */
@@ -57,38 +64,36 @@ public class Pictures {
         }
         String hash = Hash.over(redrawn.get().jpeg()).hex();
         SmallPicture small = new SmallPicture(hash, Redrawn.small(redrawn.get().jpeg()));
-        return databases.of(who.organisation(), session -> {
-            MediaSpace space = session.find(MediaSpace.class, MediaSpace.ROW, LockModeType.PESSIMISTIC_WRITE);
-            if (session.find(Picture.class, hash) == null) {
+        return databases.inTransaction(who.organisation(), () -> {
+            MediaSpace space = mediaSpaceRepository.lock(MediaSpace.ROW).orElseThrow();
+            if (pictureRepository.find(hash).isEmpty()) {
                 if (!space.addPicture(redrawn.get().jpeg().length)) {
                     return new NoSpace();
                 }
-                session.persist(new Picture(hash, redrawn.get(), who.accountId(), clock.millis()));
-                session.flush();
-                session.persist(small);
+                pictureRepository.insert(new Picture(hash, redrawn.get(), who.accountId(), clock.millis()));
+                mediaSpaceRepository.flush();
+                pictureRepository.insert(small);
             }
             return new Taken(hash);
         });
     }
 
     public Optional<Picture> find(OrganisationId organisation, String hash) {
-        return databases.of(organisation, session -> Optional.ofNullable(session.find(Picture.class, hash)));
+        return databases.inTransaction(organisation, () -> pictureRepository.find(hash));
     }
 
     /** The smaller version of a picture, a JPEG. It is created at the first request if it does not exist yet. */
     public Optional<byte[]> small(OrganisationId organisation, String hash) {
-        Optional<byte[]> known = databases.of(
-                organisation,
-                session -> Optional.ofNullable(session.find(SmallPicture.class, hash))
-                        .map(SmallPicture::content));
+        Optional<byte[]> known = databases.inTransaction(
+                organisation, () -> pictureRepository.findSmallPicture(hash).map(SmallPicture::content));
         return known.isPresent() ? known : find(organisation, hash).map(picture -> make(organisation, picture));
     }
 
     private byte[] make(OrganisationId organisation, Picture picture) {
         byte[] small = Redrawn.small(picture.content());
         try {
-            return databases.of(organisation, session -> {
-                session.persist(new SmallPicture(picture.hash(), small));
+            return databases.inTransaction(organisation, () -> {
+                pictureRepository.insert(new SmallPicture(picture.hash(), small));
                 return small;
             });
         } catch (PersistenceException somebodyElseJustDid) {
@@ -97,7 +102,7 @@ public class Pictures {
     }
 
     /** Whether all of these pictures are in the session's database. */
-    public boolean has(Session session, List<String> hashes) {
-        return hashes.stream().allMatch(hash -> session.find(Picture.class, hash) != null);
+    public boolean has(List<String> hashes) {
+        return hashes.stream().allMatch(hash -> pictureRepository.find(hash).isPresent());
     }
 }

@@ -1,19 +1,12 @@
 package com.jitrace.app.goods.media;
 
-import com.jitrace.app.goods.media.kind.Kind;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Finds the uploaded documents and videos of an organisation. */
 @ApplicationScoped
@@ -23,52 +16,38 @@ public class ProductFiles {
 
     private final Databases databases;
     private final Clock clock;
+    private final MediaCleanupRepository mediaCleanupRepository;
+    private final MediaSpaceRepository mediaSpaceRepository;
 
     @Inject
-    ProductFiles(Databases databases, Clock clock) {
+    ProductFiles(
+            Databases databases,
+            Clock clock,
+            MediaCleanupRepository mediaCleanupRepository,
+            MediaSpaceRepository mediaSpaceRepository) {
         this.databases = databases;
         this.clock = clock;
+        this.mediaCleanupRepository = mediaCleanupRepository;
+        this.mediaSpaceRepository = mediaSpaceRepository;
     }
 
     /** The documents and videos of an organisation, newest first. Attached pictures would push them out of the list. */
     public List<MediaFile> all(OrganisationId organisation) {
-        return databases.of(
-                organisation,
-                session -> session.createQuery(
-                                "from MediaFile f where f.mediaType <> :picture order by f.addedAt desc, f.hash",
-                                MediaFile.class)
-                        .setParameter("picture", Kind.JPEG.mediaType())
-                        .setMaxResults(LISTED_MAX)
-                        .list());
+        return databases.inTransaction(organisation, () -> mediaCleanupRepository.documents(LISTED_MAX));
     }
 
     /** Space that the files of an organisation take, in bytes. */
     public long bytes(OrganisationId organisation) {
-        return databases.of(
+        return databases.inTransaction(
                 organisation,
-                session -> Optional.ofNullable(session.find(MediaSpace.class, MediaSpace.ROW))
+                () -> mediaSpaceRepository
+                        .find(MediaSpace.ROW)
                         .map(MediaSpace::bytes)
                         .orElse(0L));
     }
 
     public Optional<MediaFile> find(OrganisationId organisation, String hash) {
-        return databases.of(organisation, session -> find(session, hash));
-    }
-
-    /** A file in the session's database. */
-    public Optional<MediaFile> find(Session session, String hash) {
-        return Optional.ofNullable(session.find(MediaFile.class, hash));
-    }
-
-    /** Those of these files that the session's database has, by their hashes. */
-    public static Map<String, MediaFile> findAll(Session session, Collection<String> hashes) {
-        return session
-                .findMultiple(
-                        MediaFile.class,
-                        hashes.stream().filter(Hash::isHex).distinct().toList())
-                .stream()
-                .filter(Objects::nonNull)
-                .collect(Collectors.toMap(MediaFile::hash, file -> file));
+        return databases.inTransaction(organisation, () -> mediaCleanupRepository.find(hash));
     }
 
     /** A file that everyone may read, because a saved version of a product refers to it. */
@@ -77,23 +56,23 @@ public class ProductFiles {
     }
 
     /** Makes the file public; call it in the transaction that saves the product data referring to it. */
-    public void name(Session session, String hash) {
-        find(session, hash).ifPresent(file -> file.name(clock.millis()));
+    public void name(String hash) {
+        mediaCleanupRepository.find(hash).ifPresent(file -> file.name(clock.millis()));
     }
 
     /** Keeps the file for users of the organisation; call it in the transaction that saves what refers to it. */
-    public void keep(Session session, String hash) {
-        find(session, hash).ifPresent(file -> file.keep(clock.millis()));
+    public void keep(String hash) {
+        mediaCleanupRepository.find(hash).ifPresent(file -> file.keep(clock.millis()));
     }
 
     /** The content of a file. Each part is read in a transaction of its own, so that a slow client does not keep one open. */
     public Content content(OrganisationId organisation, MediaFile file) {
         return new Content(
                 file.bytes(),
-                part -> databases.of(
+                part -> databases.inTransaction(
                         organisation,
-                        session -> Optional.ofNullable(
-                                        session.find(MediaPart.class, new MediaPart.Id(file.hash(), part)))
+                        () -> mediaCleanupRepository
+                                .findMediaPart(new MediaPart.Id(file.hash(), part))
                                 .orElseThrow(() -> new IllegalStateException(
                                         "part " + part + " of a file is missing: " + file.hash()))
                                 .content()));

@@ -27,12 +27,21 @@ public class SharingFiles {
     private final Databases databases;
     private final ProductFiles files;
     private final Clock clock;
+    private final MediaCleanupRepository mediaCleanupRepository;
+    private final MediaFileRepository.Factory mediaFileRepositoryFactory;
 
     @Inject
-    SharingFiles(Databases databases, ProductFiles files, Clock clock) {
+    SharingFiles(
+            Databases databases,
+            ProductFiles files,
+            Clock clock,
+            MediaCleanupRepository mediaCleanupRepository,
+            MediaFileRepository.Factory mediaFileRepositoryFactory) {
         this.databases = databases;
         this.files = files;
         this.clock = clock;
+        this.mediaCleanupRepository = mediaCleanupRepository;
+        this.mediaFileRepositoryFactory = mediaFileRepositoryFactory;
     }
 
     /** Makes {@code to} keep the document with this SHA-256; videos are not shared. */
@@ -42,9 +51,9 @@ public class SharingFiles {
         if (file.isEmpty()) {
             return Shared.NOT_HERE;
         }
-        boolean known = databases.of(to, session -> {
-            files.keep(session, hash);
-            return files.find(session, hash).isPresent();
+        boolean known = databases.inTransaction(to, () -> {
+            files.keep(hash);
+            return mediaCleanupRepository.find(hash).isPresent();
         });
         return known || copy(file.get(), whole(from, file.get()), to) ? Shared.THERE : Shared.NO_SPACE;
     }
@@ -74,12 +83,13 @@ public class SharingFiles {
     }
 
     private boolean copy(MediaFile file, byte[] content, OrganisationId to) {
-        return databases.of(to, session -> {
-            boolean room = new MediaFileRepository(session, clock.millis())
+        return databases.inTransaction(to, () -> {
+            boolean room = mediaFileRepositoryFactory
+                    .create(clock.millis())
                     .put(
                             new MediaFileRepository.Item(file.hash(), file.kind(), file.bytes(), file.addedBy()),
                             new ByteArrayInputStream(content));
-            files.keep(session, file.hash());
+            files.keep(file.hash());
             return room;
         });
     }

@@ -55,12 +55,18 @@ public class TakingFiles {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
+    private final MediaFileRepository.Factory mediaFileRepositoryFactory;
 
     @Inject
-    TakingFiles(Databases databases, CurrentUser user, Clock clock) {
+    TakingFiles(
+            Databases databases,
+            CurrentUser user,
+            Clock clock,
+            MediaFileRepository.Factory mediaFileRepositoryFactory) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
+        this.mediaFileRepositoryFactory = mediaFileRepositoryFactory;
     }
 
     /** Reads an upload completely and stores it, if it is a complete file of a {@link Kind}. */
@@ -128,10 +134,12 @@ public class TakingFiles {
     }
 
     private Taking keep(SignedIn who, UploadFile spooled, Kind kind) {
-        return databases.of(who.organisation(), session -> {
-            MediaFileRepository shelf = new MediaFileRepository(session, clock.millis());
+        return databases.inTransaction(who.organisation(), () -> {
+            MediaFileRepository shelf = mediaFileRepositoryFactory.create(clock.millis());
             try (InputStream in = Files.newInputStream(spooled.file())) {
-                return shelf.put(new MediaFileRepository.Item(spooled.hash(), kind, spooled.bytes(), who.accountId()), in)
+                return shelf.put(
+                                new MediaFileRepository.Item(spooled.hash(), kind, spooled.bytes(), who.accountId()),
+                                in)
                         ? new Taken(spooled.hash(), kind, spooled.bytes())
                         : new NotTaken(NO_SPACE, SPACE_BYTES_MAX >> 20);
             } catch (IOException e) {

@@ -83,10 +83,10 @@ class ActionChecks {
         LotDays known = draft.lotDays.computeIfAbsent(
                 key,
                 first -> databases
-                        .read(
+                        .readOnly(
                                 one.goods.getFirst().party().tenant(),
-                                session -> lotRepository.find(
-                                        session, one.products().iterator().next(), lot))
+                                () -> lotRepository.find(
+                                        one.products().iterator().next(), lot))
                         .map(ProductionLot::days)
                         .orElse(LotDays.NONE));
         LotDays all = known.or(release.days());

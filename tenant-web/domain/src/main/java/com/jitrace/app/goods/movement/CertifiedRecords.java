@@ -32,29 +32,36 @@ class CertifiedRecords {
     private final Outbox outbox;
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
+    private final UnitRepository unitRepository;
 
     @Inject
     CertifiedRecords(
-            Databases databases, Organisations organisations, Outbox outbox, CodeLookup codeLookup, ReadModelQueries readModelQueries) {
+            Databases databases,
+            Organisations organisations,
+            Outbox outbox,
+            CodeLookup codeLookup,
+            ReadModelQueries readModelQueries,
+            UnitRepository unitRepository) {
         this.readModelQueries = readModelQueries;
         this.databases = databases;
         this.organisations = organisations;
         this.outbox = outbox;
         this.codeLookup = codeLookup;
+        this.unitRepository = unitRepository;
     }
 
     Optional<Outbox.Certified> find(OrganisationId self, long submission) {
-        return databases.of(self, session -> outbox.certified(session, submission));
+        return databases.inTransaction(self, () -> outbox.certified(submission));
     }
 
     /** One for each movement of the record that can be corrected. */
     List<Reversal> reversals(OrganisationId self, Outbox.Certified certified) {
-        return databases.of(self, session -> {
+        return databases.inTransaction(self, () -> {
             List<Reversal> all = new ArrayList<>();
             for (int index = 0; index < certified.statements().size(); index++) {
                 if (certified.statements().get(index) instanceof com.jitrace.chain.entry.Movement step
                         && !(step instanceof Correct || step instanceof Observe || step instanceof AssignLot)) {
-                    all.add(Reversal.of(session, readModelQueries, certified.entry(index), step.goods()));
+                    all.add(Reversal.of(unitRepository, readModelQueries, certified.entry(index), step.goods()));
                 }
             }
             // a gate receives and sends back in one record, and half of that must not be taken back
@@ -73,12 +80,11 @@ class CertifiedRecords {
     private BrandShare share(OrganisationId self, Party party, Goods goods) {
         Set<String> refs = goods instanceof Goods.Loose loose
                 ? loose.items().stream().map(BatchItems::batch).collect(Collectors.toSet())
-                : databases.of(
+                : databases.inTransaction(
                         self,
-                        session -> new UnitRepository(session)
-                                .contents(((Goods.OfUnit) goods).unit()).stream()
-                                        .map(row -> row.ref())
-                                        .collect(Collectors.toSet()));
+                        () -> unitRepository.contents(((Goods.OfUnit) goods).unit()).stream()
+                                .map(row -> row.ref())
+                                .collect(Collectors.toSet()));
         Set<String> products = refs.stream()
                 .map(codeLookup::findBatch)
                 .flatMap(Optional::stream)

@@ -15,6 +15,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Correct;
 import com.jitrace.chain.entry.Details;
@@ -40,6 +41,8 @@ class CorrectionPlanner {
     private final Recording recording;
     private final SelectionResolver resolver;
     private final UnitOfWork unitOfWork;
+    private final MovementQueries movementQueries;
+    private final UnitRepository unitRepository;
 
     @Inject
     CorrectionPlanner(
@@ -47,12 +50,16 @@ class CorrectionPlanner {
             MovementRules rules,
             Recording recording,
             SelectionResolver resolver,
-            UnitOfWork unitOfWork) {
+            UnitOfWork unitOfWork,
+            MovementQueries movementQueries,
+            UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.resolver = resolver;
         this.records = records;
         this.rules = rules;
         this.recording = recording;
+        this.movementQueries = movementQueries;
+        this.unitRepository = unitRepository;
     }
 
     MovementPlan correct(SignedIn who, long submission, Optional<PlaceInput> where) {
@@ -87,7 +94,7 @@ class CorrectionPlanner {
         }
         String party = named.shares().getFirst().party().id();
         LastSteps last =
-                unitOfWork.readDatabaseOf(self, session -> LastSteps.of(session, BrandShare.itemsOf(named.shares())));
+                unitOfWork.readDatabaseOf(self, () -> movementQueries.lastSteps(BrandShare.itemsOf(named.shares())));
         if (!last.allAre(step -> step.author().equals(party))) {
             return MovementPlan.refused("", "capture.moved-on");
         } else if (!last.allAre(isMeant(self, command))) {
@@ -97,7 +104,7 @@ class CorrectionPlanner {
             return MovementPlan.refused("", "capture.not-correctable-now");
         }
         return unitOfWork
-                .readDatabaseOf(self, last::reversals)
+                .readDatabaseOf(self, () -> last.reversals(unitRepository))
                 .map(reversals -> plan(who, reversals, named.shares(), command.where()))
                 .orElseGet(() -> MovementPlan.refused("", "capture.part-of-unit"));
     }
@@ -120,9 +127,8 @@ class CorrectionPlanner {
                 who.organisation(), Movement.of(Movement.Procedure.CORRECTION, Act.CORRECT, where, shares));
         BrandShare all = BrandShare.together(first, shares)
                 .of(first, reversals.stream().mapToInt(Reversal::items).sum());
-        return MovementPlan.unless(refusals, session -> {
+        return MovementPlan.unless(refusals, () -> {
             Recorded recorded = recording.write(
-                    session,
                     who,
                     recording.now(Act.CORRECT, where),
                     List.of(all),

@@ -6,8 +6,7 @@ import com.jitrace.app.sync.projection.Projector;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.function.Function;
-import org.hibernate.Session;
+import java.util.function.Supplier;
 
 /** Looks for refusals in an organisation's read model, which may lag behind the chain. */
 @ApplicationScoped
@@ -22,12 +21,12 @@ public class FreshReads {
     }
 
     /** After a hit the model is brought up to date and read again. */
-    public <T> List<T> confirmed(OrganisationId self, Function<Session, List<T>> look) {
-        List<T> found = databases.read(self, look);
+    public <T> List<T> confirmed(OrganisationId self, Supplier<List<T>> look) {
+        List<T> found = databases.readOnly(self, look);
         if (found.isEmpty()) {
             return found;
         }
         projector.follow(self);
-        return databases.of(self, look);
+        return databases.inTransaction(self, look);
     }
 }

@@ -4,9 +4,7 @@ import com.jitrace.app.goods.expected.ItemLists;
 import com.jitrace.app.goods.expected.ItemMap;
 import com.jitrace.app.goods.movement.step.EventTime;
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EntryName;
@@ -16,20 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.hibernate.Session;
 
 /** The newest certified step of each of some items. */
 record LastSteps(List<ItemMap.Part<Optional<ItemEvent>>> parts) {
     private static final Set<String> CORRECTABLE =
             Set.of("release", "commission", "ship", "receive", "sell", "return", "cancel", "destroy");
-
-    static LastSteps of(Session session, List<BatchItems> items) {
-        ItemMap<Optional<ItemEvent>> last = new ItemMap<>(Optional.empty());
-        items.forEach(some -> new ItemEventRepository(session)
-                .near(some.batch(), Run.Span.of(some), Long.MAX_VALUE)
-                .forEach(step -> last.put(step.ref(), step.first(), step.last(), Optional.of(step))));
-        return new LastSteps(last.of(items));
-    }
 
     boolean allAre(Predicate<ItemEvent> wanted) {
         return parts.stream().allMatch(part -> part.value().filter(wanted).isPresent());
@@ -41,7 +30,7 @@ record LastSteps(List<ItemMap.Part<Optional<ItemEvent>>> parts) {
     }
 
     /** Empty if a step moved a unit of which these items are only a part. Each item must have a step. */
-    Optional<List<Reversal>> reversals(Session session) {
+    Optional<List<Reversal>> reversals(UnitRepository unitRepository) {
         List<Reversal> all = new ArrayList<>();
         for (List<ItemMap.Part<Optional<ItemEvent>>> ofEntry : StepRound.grouped(
                         parts, part -> part.value().orElseThrow().entry())
@@ -53,10 +42,9 @@ record LastSteps(List<ItemMap.Part<Optional<ItemEvent>>> parts) {
                 ItemLists.portions(items)
                         .forEach(some -> all.add(new Reversal(
                                 entry, Optional.of(new Goods.Loose(some)), Pieces.ofItems(some), Pieces.NONE)));
-            } else if (new UnitRepository(session)
-                            .contents(step.viaUnit()).stream()
-                                    .mapToInt(row -> row.run().count())
-                                    .sum()
+            } else if (unitRepository.contents(step.viaUnit()).stream()
+                            .mapToInt(row -> row.run().count())
+                            .sum()
                     == ItemLists.count(items)) {
                 all.add(new Reversal(
                         entry, Optional.of(Goods.unit(step.viaUnit())), Pieces.ofItems(items), Pieces.NONE));

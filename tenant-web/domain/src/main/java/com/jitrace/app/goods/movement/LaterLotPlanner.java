@@ -27,15 +27,22 @@ class LaterLotPlanner {
     private final Recording recording;
     private final LotRepository lotRepository;
     private final UnitOfWork unitOfWork;
+    private final UnnamedLotQueries unnamedLotQueries;
 
     @Inject
     LaterLotPlanner(
-            SelectionResolver resolver, MovementRules rules, Recording recording, LotRepository lotRepository, UnitOfWork unitOfWork) {
+            SelectionResolver resolver,
+            MovementRules rules,
+            Recording recording,
+            LotRepository lotRepository,
+            UnitOfWork unitOfWork,
+            UnnamedLotQueries unnamedLotQueries) {
         this.resolver = resolver;
         this.rules = rules;
         this.recording = recording;
         this.lotRepository = lotRepository;
         this.unitOfWork = unitOfWork;
+        this.unnamedLotQueries = unnamedLotQueries;
     }
 
     MovementPlan plan(SignedIn who, NameLot command) {
@@ -56,19 +63,20 @@ class LaterLotPlanner {
         }
         Optional<Refusal> otherDays = unitOfWork.readDatabaseOf(
                 who.organisation(),
-                session -> lotRepository.find(session, products.getFirst(), command.lot())
+                () -> lotRepository
+                        .find(products.getFirst(), command.lot())
                         .flatMap(known -> LabelledRelease.contradiction(known.label(), known.days(), command.days())));
         if (otherDays.isPresent()) {
             return new MovementPlan.Refused(List.of(otherDays.get()));
         }
         Recording.Event event = recording.now(Act.RELEASE, Optional.empty());
         Movement movement = Movement.of(Movement.Procedure.BRAND_ORDER, event.act(), event.where(), goods.shares());
-        return MovementPlan.unless(rules.firstRefusals(who.organisation(), movement), session -> {
-            Recording.Entries entries = recording.begin(session, LotRepository.ASSIGNMENT);
+        return MovementPlan.unless(rules.firstRefusals(who.organisation(), movement), () -> {
+            Recording.Entries entries = recording.begin(LotRepository.ASSIGNMENT);
             goods.shares()
                     .forEach(items -> entries.add(event, items, Optional.empty(), (share, details) -> {
-                        LotRepository.Named lot = lotRepository.named(session, products.getFirst(), command.lot());
-                        lotRepository.addDays(session, lot.id(), command.days());
+                        LotRepository.Named lot = lotRepository.named(products.getFirst(), command.lot());
+                        lotRepository.addDays(lot.id(), command.days());
                         return lot.assigning(share.goods(), details);
                     }));
             return entries.send(who);
@@ -80,12 +88,10 @@ class LaterLotPlanner {
         Pieces items = BrandShare.looseItemsOf(goods.shares());
         return unitOfWork.readDatabaseOf(
                 who.organisation(),
-                session -> lotRepository.find(session, product, lot).isEmpty()
-                        && new UnnamedLotQueries(session)
-                                .rangesIn(items.refs()).stream()
-                                        .filter(lost -> !lost.lotRecalled())
-                                        .anyMatch(lost -> !items.and(
-                                                        Pieces.of(lost.ref(), lost.firstIndex(), lost.lastIndex()))
-                                                .isEmpty()));
+                () -> lotRepository.find(product, lot).isEmpty()
+                        && unnamedLotQueries.rangesIn(items.refs()).stream()
+                                .filter(lost -> !lost.lotRecalled())
+                                .anyMatch(lost -> !items.and(Pieces.of(lost.ref(), lost.firstIndex(), lost.lastIndex()))
+                                        .isEmpty()));
     }
 }

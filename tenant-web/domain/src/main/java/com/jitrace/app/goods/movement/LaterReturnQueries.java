@@ -12,6 +12,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.hibernate.Session;
 
 /** Finds sales that are older than their item's last return, as in the export of a till that repeats earlier days. */
 @ApplicationScoped
@@ -20,10 +21,12 @@ class LaterReturnQueries {
     private record Return(String ref, int firstIndex, int lastIndex, long capturedAt) {}
 
     private final Databases databases;
+    private final Session session;
 
     @Inject
-    LaterReturnQueries(Databases databases) {
+    LaterReturnQueries(Databases databases, Session session) {
         this.databases = databases;
+        this.session = session;
     }
 
     void refuseOlderSales(OrganisationId self, StepRound round) {
@@ -40,7 +43,7 @@ class LaterReturnQueries {
                         .map(BatchItems::batch)
                         .collect(Collectors.toSet()),
                 timed.stream().mapToLong(one -> one.at).min().orElseThrow());
-        for (Return back : databases.read(self, session -> query.list(session, Return.class))) {
+        for (Return back : databases.readOnly(self, () -> query.list(session, Return.class))) {
             round.forEachWith(NamedGoods.items(back.ref(), back.firstIndex(), back.lastIndex()), (one, items) -> {
                 if (timed.contains(one) && one.at < back.capturedAt()) {
                     one.refuse(BlockedGoods.of(BlockReason.RETURNED_LATER, items, "")

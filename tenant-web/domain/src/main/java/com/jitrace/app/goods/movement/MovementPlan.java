@@ -3,14 +3,12 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import org.hibernate.Session;
 
 /** A checked command. */
 sealed interface MovementPlan {
     /** @param write writes the decision in the given transaction of the organisation; it is repeated when that loses a race */
-    record Ready(Function<Session, Recorded> write) implements MovementPlan {}
+    record Ready(Supplier<Recorded> write) implements MovementPlan {}
 
     /** @param prepare uses something up outside the transaction, such as numbers for labels, so a dry run must not call it */
     record Deferred(Supplier<MovementPlan> prepare) implements MovementPlan {}
@@ -18,11 +16,11 @@ sealed interface MovementPlan {
     record Refused(List<Refusal> refusals) implements MovementPlan {}
 
     /** What the transaction does; a refused plan writes nothing. */
-    default Function<Session, Recorded> writer() {
+    default Supplier<Recorded> writer() {
         return switch (this) {
             case Ready ready -> ready.write();
             case Deferred deferred -> deferred.prepare().get().writer();
-            case Refused refused -> session -> new Recorded.NotRecorded(refused.refusals());
+            case Refused refused -> () -> new Recorded.NotRecorded(refused.refusals());
         };
     }
 
@@ -30,7 +28,7 @@ sealed interface MovementPlan {
         return new Refused(List.of(new Refusal(subject, code)));
     }
 
-    static MovementPlan unless(List<Refusal> refusals, Function<Session, Recorded> write) {
+    static MovementPlan unless(List<Refusal> refusals, Supplier<Recorded> write) {
         return refusals.isEmpty() ? new Ready(write) : new Refused(refusals);
     }
 }

@@ -20,18 +20,24 @@ import com.jitrace.app.goods.movement.command.UnpackGoods;
 import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 
 /** Which roles may record which act. */
-public final class MovementRoles {
+@Dependent
+public class MovementRoles {
 
-    private MovementRoles() {}
+    private final MovementQueries movementQueries;
+
+    @Inject
+    MovementRoles(MovementQueries movementQueries) {
+        this.movementQueries = movementQueries;
+    }
 
     /** For the signed-in user; call it outside transactions. */
-    public static boolean allow(UnitOfWork unitOfWork, Act act) {
+    public boolean allow(UnitOfWork unitOfWork, Act act) {
         SignedIn who = unitOfWork.user();
         return who.has(Role.BRAND_ADMIN)
                 || who.has(Role.BRAND_USER)
@@ -52,20 +58,18 @@ public final class MovementRoles {
         return unitOfWork.user().has(Role.BRAND_ADMIN) || unitOfWork.user().has(Role.BRAND_USER);
     }
 
-    private static boolean isContractManufacturer(UnitOfWork unitOfWork) {
-        return unitOfWork.readDatabaseOf(
-                        unitOfWork.user().organisation(),
-                        Sql.of("SELECT ?", ReadModelQueries.anyAuthorisationFor(Act.RELEASE.written()))::number)
+    private boolean isContractManufacturer(UnitOfWork unitOfWork) {
+        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> movementQueries.rightsToRelease())
                 == 1;
     }
 
-    public static void require(UnitOfWork unitOfWork, Act act) {
+    public void require(UnitOfWork unitOfWork, Act act) {
         if (!allow(unitOfWork, act)) {
             throw new NotAllowed("your role does not allow this");
         }
     }
 
-    static void require(UnitOfWork unitOfWork, MovementCommand command) {
+    void require(UnitOfWork unitOfWork, MovementCommand command) {
         require(unitOfWork, act(command));
     }
 

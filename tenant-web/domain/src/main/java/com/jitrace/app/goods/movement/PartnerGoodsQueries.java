@@ -17,16 +17,19 @@ import org.hibernate.Session;
 public class PartnerGoodsQueries {
     private final Session session;
     private final UnitLabelRepository unitLabelRepository;
+    private final ArrivalQueries.Factory arrivalQueriesFactory;
 
     @Inject
-    PartnerGoodsQueries(Session session, UnitLabelRepository unitLabelRepository) {
+    PartnerGoodsQueries(
+            Session session, UnitLabelRepository unitLabelRepository, ArrivalQueries.Factory arrivalQueriesFactory) {
         this.session = session;
         this.unitLabelRepository = unitLabelRepository;
+        this.arrivalQueriesFactory = arrivalQueriesFactory;
     }
 
     /** Those of these parties that record nothing, also if a restore has lost their rows in the directory. */
     public Set<String> silentAmong(Collection<String> parties) {
-        Set<String> silent = new HashSet<>(ArrivalQueries.silentAmong(session, parties));
+        Set<String> silent = new HashSet<>(arrivalQueriesFactory.silentAmong(parties));
         if (!silent.containsAll(parties)) {
             silent.addAll(Sql.of(
                             "SELECT a.addressee FROM (?) a WHERE a.addressee IN (?) AND NOT ?",
@@ -40,6 +43,6 @@ public class PartnerGoodsQueries {
 
     /** By the unit's id; one without a label is left out. */
     Map<String, String> numbers(Collection<String> units) {
-        return unitLabelRepository.numbers(session, units);
+        return unitLabelRepository.numbers(units);
     }
 }

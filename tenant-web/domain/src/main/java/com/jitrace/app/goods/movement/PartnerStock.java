@@ -3,11 +3,9 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunRepository;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Limits;
@@ -18,10 +16,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** The goods of a brand that some partners hold or expect, in the brand's database and the caller's transaction. */
-record PartnerStock(Session session, Party brand, Set<String> partners) {
+record PartnerStock(
+        MovementQueries movementQueries,
+        BatchQueries batchQueries,
+        UnitRepository unitRepository,
+        Party brand,
+        Set<String> partners) {
     /** So many ranges fit into the bytes of an entry. */
     private static final int ENTRY_RANGES_MAX = 1_000;
 
@@ -48,13 +50,9 @@ record PartnerStock(Session session, Party brand, Set<String> partners) {
     }
 
     private List<Held> runs() {
-        List<ItemRun> runs = new RunRepository(session)
-                .unmarkedWhere(Sql.of(
-                        "r.status = 'released' AND (r.addressee IN (?) OR r.addressee = '' AND r.custodian IN (?))",
-                        partners,
-                        partners));
-        Map<String, String> products = CertifiedBatch.productsByRef(
-                session, runs.stream().map(ItemRun::ref).collect(Collectors.toSet()));
+        List<ItemRun> runs = movementQueries.runsOfPartners(partners);
+        Map<String, String> products =
+                batchQueries.productsByRef(runs.stream().map(ItemRun::ref).collect(Collectors.toSet()));
         return runs.stream()
                 .flatMap(row -> Stream.ofNullable(products.get(row.ref()))
                         .map(product -> new Held(
@@ -68,7 +66,7 @@ record PartnerStock(Session session, Party brand, Set<String> partners) {
     private String outermost(Held held) {
         return held.unit().isEmpty()
                 ? ""
-                : new UnitRepository(session).around(held.unit()).getLast().id();
+                : unitRepository.around(held.unit()).getLast().id();
     }
 
     private static List<List<Held>> portions(List<Held> runs) {

@@ -10,6 +10,8 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Ship;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -31,21 +33,34 @@ public class ReclaimingGoods {
     private final Organisations organisations;
     private final MovementRules rules;
     private final Recording recording;
+    private final MovementQueries movementQueries;
+    private final BatchQueries batchQueries;
+    private final UnitRepository unitRepository;
 
     @Inject
-    ReclaimingGoods(UnitOfWork unitOfWork, Organisations organisations, MovementRules rules, Recording recording) {
+    ReclaimingGoods(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            MovementRules rules,
+            Recording recording,
+            MovementQueries movementQueries,
+            BatchQueries batchQueries,
+            UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.rules = rules;
         this.recording = recording;
+        this.movementQueries = movementQueries;
+        this.batchQueries = batchQueries;
+        this.unitRepository = unitRepository;
     }
 
     /** @param to the brand's own party, or a partner that the caller has checked */
     public Recorded reclaim(Set<String> partners, String to) {
         SignedIn who = unitOfWork.user();
         Party brand = organisations.ownParty(who.organisation()).orElseThrow();
-        Map<String, List<BrandShare>> stock =
-                unitOfWork.inOwnDatabase(session -> new PartnerStock(session, brand, partners).shares());
+        Map<String, List<BrandShare>> stock = unitOfWork.inTransaction(
+                () -> new PartnerStock(movementQueries, batchQueries, unitRepository, brand, partners).shares());
         if (stock.isEmpty()) {
             return new Recorded.Waiting(List.of(), 0);
         }
@@ -54,8 +69,8 @@ public class ReclaimingGoods {
                 who.organisation(),
                 Movement.of(Movement.Procedure.BRAND_ORDER, Act.SHIP, Optional.empty(), all)
                         .to(to));
-        return unitOfWork.inOwnDatabase(MovementPlan.unless(refusals, session -> {
-                    Recording.Entries entries = recording.begin(session, Act.SHIP.written());
+        return unitOfWork.inTransaction(MovementPlan.unless(refusals, () -> {
+                    Recording.Entries entries = recording.begin(Act.SHIP.written());
                     Recording.Event event = recording.now(Act.SHIP, Optional.empty());
                     stock.forEach((from, shares) -> shares.forEach(held -> entries.add(
                             event,

@@ -20,10 +20,8 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.hibernate.Session;
 
 /**
  * Checks and records commands, and lists of steps from any door. A selection may contain items of several brands: each brand's share is signed by the party as which this
@@ -38,6 +36,7 @@ public class RecordingMovements {
     private final StepWriter writer;
     private final NotingAttempts attempts;
     private final SimultaneousSales sales;
+    private final MovementRoles movementRoles;
 
     @Inject
     RecordingMovements(
@@ -46,23 +45,25 @@ public class RecordingMovements {
             StepChecker checker,
             StepWriter writer,
             NotingAttempts attempts,
-            SimultaneousSales sales) {
+            SimultaneousSales sales,
+            MovementRoles movementRoles) {
         this.unitOfWork = unitOfWork;
         this.planner = planner;
         this.checker = checker;
         this.writer = writer;
         this.attempts = attempts;
         this.sales = sales;
+        this.movementRoles = movementRoles;
     }
 
     /** For a caller that refuses a role before it reads the request. */
     public void requireRightToRelease() {
-        MovementRoles.require(unitOfWork, Act.RELEASE);
+        movementRoles.require(unitOfWork, Act.RELEASE);
     }
 
     /** The known reasons against the command; writes nothing. */
     public List<Refusal> check(MovementCommand command) {
-        MovementRoles.require(unitOfWork, command);
+        movementRoles.require(unitOfWork, command);
         return planner.plan(unitOfWork.user(), command, Map.of()) instanceof MovementPlan.Refused refused
                 ? refused.refusals()
                 : List.of();
@@ -79,14 +80,14 @@ public class RecordingMovements {
             return sell(sale, values, Optional.empty());
         }
         SignedIn who = unitOfWork.user();
-        MovementRoles.require(unitOfWork, command);
+        movementRoles.require(unitOfWork, command);
         return recordAlone(who, command, values);
     }
 
     /** The same for a sale, whose request may have an idempotency key. */
     public Recorded sell(SellGoods sale, Map<String, String> values, Optional<KeyedAnswer<Recorded.Waiting>> keyed) {
         SignedIn who = unitOfWork.user();
-        MovementRoles.require(unitOfWork, sale);
+        movementRoles.require(unitOfWork, sale);
         return sales.record(who, sale, values, keyed, () -> recordAlone(who, sale, values));
     }
 
@@ -135,7 +136,7 @@ public class RecordingMovements {
 
     private SignedIn userFor(List<Step> steps) {
         SignedIn who = unitOfWork.user();
-        steps.stream().map(Step::act).distinct().forEach(act -> MovementRoles.require(unitOfWork, act));
+        steps.stream().map(Step::act).distinct().forEach(act -> movementRoles.require(unitOfWork, act));
         return who;
     }
 
@@ -145,11 +146,10 @@ public class RecordingMovements {
      * @param transaction the caller's work in that transaction, such as a guard against repeats; it calls the supplier at most once to write the
      *     rows, and is repeated when the transaction loses a race
      */
-    public <T> T record(CheckedSteps list, BiFunction<Session, Supplier<Recorded>, T> transaction) {
+    public <T> T record(CheckedSteps list, Function<Supplier<Recorded>, T> transaction) {
         SignedIn who = userFor(list.accepted());
-        Function<Session, Recorded> write = writer.of(who, list);
-        return unitOfWork.inDatabaseOf(
-                who.organisation(), session -> transaction.apply(session, () -> write.apply(session)));
+        Supplier<Recorded> write = writer.of(who, list);
+        return unitOfWork.inDatabaseOf(who.organisation(), () -> transaction.apply(() -> write.get()));
     }
 
     /**
@@ -158,18 +158,18 @@ public class RecordingMovements {
      * @param first the caller's work in that transaction; a refusal stops it
      * @return why nothing was recorded; empty when all was
      */
-    public List<Refusal> recordAll(List<CheckedSteps> lists, Function<Session, Optional<Refusal>> first) {
-        List<Function<Session, Recorded>> writers = lists.stream()
+    public List<Refusal> recordAll(List<CheckedSteps> lists, Supplier<Optional<Refusal>> first) {
+        List<Supplier<Recorded>> writers = lists.stream()
                 .filter(list -> !list.accepted().isEmpty())
                 .map(list -> writer.of(userFor(list.accepted()), list))
                 .toList();
         try {
-            return unitOfWork.inOwnDatabase(session -> {
-                first.apply(session).ifPresent(refusal -> {
+            return unitOfWork.inTransaction(() -> {
+                first.get().ifPresent(refusal -> {
                     throw new RolledBack(List.of(refusal));
                 });
-                for (Function<Session, Recorded> write : writers) {
-                    if (write.apply(session) instanceof Recorded.NotRecorded not) {
+                for (Supplier<Recorded> write : writers) {
+                    if (write.get() instanceof Recorded.NotRecorded not) {
                         throw new RolledBack(not.refusals());
                     }
                 }

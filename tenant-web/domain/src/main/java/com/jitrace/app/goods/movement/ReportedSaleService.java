@@ -14,6 +14,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Records in a brand's name the sale of an item that a partner without records has sold. The caller has checked the user's right. */
 @ApplicationScoped
@@ -33,13 +34,14 @@ public class ReportedSaleService {
         SignedIn forBrand = new SignedIn(
                 user.accountId(), item.brand().value(), user.displayName(), user.organisationName(), user.roles());
         SellGoods sale = SellGoods.on(Optional.of(day), Selection.Found.of(item), where, unitOfWork.now());
-        return unitOfWork.inDatabaseOf(
-                item.brand(),
-                planner.plan(forBrand, new ForPartner(sale), Map.of()).writer().andThen(recorded -> {
-                    if (recorded instanceof Recorded.Waiting waiting) {
-                        alongside.accept(waiting);
-                    }
-                    return recorded;
-                }));
+        Supplier<Recorded> writer =
+                planner.plan(forBrand, new ForPartner(sale), Map.of()).writer();
+        return unitOfWork.inDatabaseOf(item.brand(), () -> {
+            Recorded recorded = writer.get();
+            if (recorded instanceof Recorded.Waiting waiting) {
+                alongside.accept(waiting);
+            }
+            return recorded;
+        });
     }
 }

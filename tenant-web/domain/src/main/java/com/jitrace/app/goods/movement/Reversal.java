@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /**
  * What the correction of one entry would take back, as far as the read model knows.
@@ -22,14 +21,14 @@ import org.hibernate.Session;
  * @param movedOn the items for which the correction would be a mere remark
  */
 record Reversal(EntryName entry, Optional<Goods> goods, Pieces pieces, Pieces movedOn) {
-    static Reversal of(Session session, ReadModelQueries readModelQueries, EntryName entry, Goods named) {
-        List<ItemEvent> steps = readModelQueries.stepsOf(session, entry.toString());
+    static Reversal of(UnitRepository unitRepository, ReadModelQueries readModelQueries, EntryName entry, Goods named) {
+        List<ItemEvent> steps = readModelQueries.stepsOf(entry.toString());
         Pieces all = Pieces.of(steps.stream()
                 .map(step -> new Pieces.Stretch(step.ref(), span(step)))
                 .toList());
         if (named instanceof Goods.OfUnit unit) {
             boolean moved = !steps.isEmpty()
-                    && new UnitRepository(session)
+                    && unitRepository
                             .find(unit.unit())
                             .filter(known -> known.lastLeaf() > steps.getFirst().leafIndex())
                             .isPresent();
@@ -41,7 +40,7 @@ record Reversal(EntryName entry, Optional<Goods> goods, Pieces pieces, Pieces mo
         Map<String, ItemEvent> byBatch =
                 steps.stream().collect(Collectors.toMap(ItemEvent::ref, step -> step, (one, other) -> one));
         Pieces movedOn = Pieces.of(byBatch.values().stream()
-                        .flatMap(step -> readModelQueries.touchedSince(session, step, Long.MAX_VALUE).stream()
+                        .flatMap(step -> readModelQueries.touchedSince(step, Long.MAX_VALUE).stream()
                                 .map(span -> new Pieces.Stretch(step.ref(), span)))
                         .toList())
                 .and(all);

@@ -68,11 +68,11 @@ public class SellingAtShops {
         if (plan instanceof MovementPlan.Refused refused) {
             attempts.note(who.organisation(), Act.SELL, sale.where().region(), refused.refusals());
         }
-        return unitOfWork.inOwnDatabase(plan.writer());
+        return unitOfWork.inTransaction(plan.writer());
     }
 
     public Recorded takeBack(Selection.Codes goods) {
-        return atShop(place -> unitOfWork.inOwnDatabase(
+        return atShop(place -> unitOfWork.inTransaction(
                 planner.plan(unitOfWork.user(), new ReturnGoods(goods, Optional.of(place)), Map.of())
                         .writer()));
     }

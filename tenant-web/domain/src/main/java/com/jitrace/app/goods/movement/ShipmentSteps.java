@@ -10,11 +10,11 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.Goods;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** What shipments need beside their entries: a despatch for their numbers, and a supply if the addressee is another brand than that of the goods. */
 @ApplicationScoped
@@ -66,7 +65,7 @@ class ShipmentSteps {
 
     private Optional<Party> asSupplierOf(OrganisationId self, String addressee) {
         return organisations
-                .partyById(Sql.ascii(addressee))
+                .partyById(AsciiColumn.searchValue(addressee))
                 .filter(to ->
                         to.tenant().equals(to.organisation()) && !to.tenant().equals(self))
                 .flatMap(brand -> organisations.findParty(self, brand.tenant(), PartyScope.NOT_DECLINED))
@@ -110,11 +109,7 @@ class ShipmentSteps {
         return advised;
     }
 
-    void write(
-            Session session,
-            List<PlannedEntry> entries,
-            Recorded.Waiting sent,
-            Map<String, DespatchBook.Receiver> advised) {
+    void write(List<PlannedEntry> entries, Recorded.Waiting sent, Map<String, DespatchBook.Receiver> advised) {
         Map<Goods, DespatchBook.Addressed> advices = new LinkedHashMap<>();
         for (PlannedEntry entry : entries) {
             if (entry.action() instanceof Action.Ship ship && ship.advice().hasNumber()) {
@@ -124,11 +119,11 @@ class ShipmentSteps {
                                 entry.share().party(), Objects.requireNonNull(advised.get(ship.to())), ship.advice()));
             }
         }
-        book.note(session, sent, advices);
-        beginSupplies(session, entries, sent.outboxIds());
+        book.note(sent, advices);
+        beginSupplies(entries, sent.outboxIds());
     }
 
-    private void beginSupplies(Session session, List<PlannedEntry> entries, List<Long> rows) {
+    private void beginSupplies(List<PlannedEntry> entries, List<Long> rows) {
         List<PlannedEntry> all = entries.stream()
                 .filter(one -> one.action() instanceof Action.Supply)
                 .toList();
@@ -138,7 +133,6 @@ class ShipmentSteps {
                                 (Action.Supply) one.action(),
                                 one.event().where().orElseThrow()))
                 .forEach((shipment, alike) -> supplies.begin(
-                        session,
                         shipment.getKey(),
                         shipment.getValue(),
                         BrandShare.itemsOf(

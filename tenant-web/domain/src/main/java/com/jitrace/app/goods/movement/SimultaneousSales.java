@@ -22,12 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
-import org.hibernate.Session;
 import org.hibernate.exception.JDBCConnectionException;
 
 /**
@@ -76,11 +74,17 @@ class SimultaneousSales {
     private final StepWriter writer;
     private final MovementPlanner planner;
     private final CurrentUser user;
+    private final KeyedAnswerRepository keyedAnswerRepository;
 
     @Inject
     SimultaneousSales(
-            Databases databases, StepChecker checker, StepWriter writer, MovementPlanner planner, CurrentUser user) {
-        this(databases, checker, writer, planner, user, WAIT_MAX);
+            Databases databases,
+            StepChecker checker,
+            StepWriter writer,
+            MovementPlanner planner,
+            CurrentUser user,
+            KeyedAnswerRepository keyedAnswerRepository) {
+        this(databases, checker, writer, planner, user, keyedAnswerRepository, WAIT_MAX);
     }
 
     SimultaneousSales(
@@ -89,6 +93,7 @@ class SimultaneousSales {
             StepWriter writer,
             MovementPlanner planner,
             CurrentUser user,
+            KeyedAnswerRepository keyedAnswerRepository,
             Duration waitMax) {
         this.groups = new RequestGroups<>(waitMax, FOLLOWERS_MAX, GATHERING);
         this.databases = databases;
@@ -96,6 +101,7 @@ class SimultaneousSales {
         this.writer = writer;
         this.planner = planner;
         this.user = user;
+        this.keyedAnswerRepository = keyedAnswerRepository;
     }
 
     /** @param alone checks and writes this sale without others */
@@ -150,15 +156,14 @@ class SimultaneousSales {
             if (accepted.isEmpty()) {
                 return Map.of();
             }
-            Function<Session, Map<Integer, Recorded.Waiting>> write =
+            Supplier<Map<Integer, Recorded.Waiting>> write =
                     writer.ofSales(accepted, row -> sales.get(row).who());
-            return databases.of(key.organisation(), session -> {
-                Map<Integer, Recorded.Waiting> written = write.apply(session);
-                new KeyedAnswerRepository(session)
-                        .insertAll(written.entrySet().stream()
-                                .flatMap(one -> sales.get(one.getKey()).keyed().stream()
-                                        .map(keyed -> Map.entry(keyed, one.getValue())))
-                                .toList());
+            return databases.inTransaction(key.organisation(), () -> {
+                Map<Integer, Recorded.Waiting> written = write.get();
+                keyedAnswerRepository.insertAll(written.entrySet().stream()
+                        .flatMap(one ->
+                                sales.get(one.getKey()).keyed().stream().map(keyed -> Map.entry(keyed, one.getValue())))
+                        .toList());
                 mayBeCommitted.set(true);
                 return written;
             });

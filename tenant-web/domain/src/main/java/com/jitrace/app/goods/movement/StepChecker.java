@@ -84,7 +84,7 @@ class StepChecker {
     }
 
     private long height(OrganisationId self) {
-        return databases.read(self, session -> readModelQueries.cursor(session).height());
+        return databases.readOnly(self, () -> readModelQueries.cursor().height());
     }
 
     private Draft decideAll(Draft draft) {
@@ -136,10 +136,10 @@ class StepChecker {
         if (draft.openedUnits.isEmpty() && draft.steps.stream().allMatch(PlannedStep::isAccepted)) {
             return new CheckedSteps(draft, List.of());
         }
-        return databases.read(draft.self, session -> {
+        return databases.readOnly(draft.self, () -> {
             Map<String, String> numbers = new HashMap<>(draft.labels);
-            UnaryOperator<String> label = unit ->
-                    numbers.computeIfAbsent(unit, id -> unitLabelRepository.sscc(session, id).orElse(id));
+            UnaryOperator<String> label = unit -> numbers.computeIfAbsent(
+                    unit, id -> unitLabelRepository.sscc(id).orElse(id));
             draft.steps.forEach(one -> one.refusals.replaceAll(refusal -> labelled(refusal, label)));
             return new CheckedSteps(draft, draft.openedUnits.stream().map(label).toList());
         });

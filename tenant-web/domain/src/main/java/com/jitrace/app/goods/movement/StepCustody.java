@@ -99,9 +99,7 @@ class StepCustody {
     private boolean mayUnpack(Draft draft, PlannedStep one, BrandShare share) {
         return share.own()
                 || databases
-                        .read(
-                                draft.self,
-                                session -> authorisations.refusal(session, Act.UNPACK, one.step.where(), share))
+                        .readOnly(draft.self, () -> authorisations.refusal(Act.UNPACK, one.step.where(), share))
                         .isEmpty();
     }
 

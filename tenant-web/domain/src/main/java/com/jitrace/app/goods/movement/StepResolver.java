@@ -89,17 +89,16 @@ class StepResolver {
                 planned.stream().flatMap(one -> one.namedItems.stream()).toList());
         boolean neighbours = planned.stream()
                 .anyMatch(one -> !one.namedItems.isEmpty() && (one.keepsUnits() || one.reportsOpenedUnits()));
-        return databases.read(self, session -> {
-            Map<String, String> units = unitLabelRepository.units(session, names);
-            ExpectedGoods goods =
-                    reader.read(session, new ExpectedGoodsReader.Wanted(items, units.values(), neighbours));
+        return databases.readOnly(self, () -> {
+            Map<String, String> units = unitLabelRepository.units(names);
+            ExpectedGoods goods = reader.read(new ExpectedGoodsReader.Wanted(items, units.values(), neighbours));
             return new Draft(
                     self,
                     planned,
                     goods,
                     units,
                     unitLabelRepository.recentAmong(
-                            session, numbers.stream().filter(units::containsKey).toList()));
+                            numbers.stream().filter(units::containsKey).toList()));
         });
     }
 
@@ -128,7 +127,9 @@ class StepResolver {
             case Action.PackStep business
             when business.name().isEmpty() -> Optional.of(new Refusal("", "packs.no-step"));
             case Action.Release release ->
-                release.lot().filter(lot -> !LotRepository.isLabel(lot)).map(lot -> new Refusal(lot, "capture.lot-form"));
+                release.lot()
+                        .filter(lot -> !LotRepository.isLabel(lot))
+                        .map(lot -> new Refusal(lot, "capture.lot-form"));
             default -> Optional.empty();
         };
     }

@@ -21,9 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.IntFunction;
-import org.hibernate.Session;
+import java.util.function.Supplier;
 
 /** Writes the entries of checked steps, with their lots, labels and despatches. */
 @ApplicationScoped
@@ -37,7 +36,11 @@ class StepWriter {
 
     @Inject
     StepWriter(
-            Recording recording, LotRepository lotRepository, UnitLabelRepository unitLabelRepository, StepPreparation preparation, ShipmentSteps shipments) {
+            Recording recording,
+            LotRepository lotRepository,
+            UnitLabelRepository unitLabelRepository,
+            StepPreparation preparation,
+            ShipmentSteps shipments) {
         this.shipments = shipments;
         this.preparation = preparation;
         this.recording = recording;
@@ -46,7 +49,7 @@ class StepWriter {
     }
 
     /** The work for one transaction of the user's organisation. Call this outside transactions. */
-    Function<Session, Recorded> of(SignedIn who, CheckedSteps checked) {
+    Supplier<Recorded> of(SignedIn who, CheckedSteps checked) {
         if (!who.organisation().equals(checked.organisation())) {
             throw new IllegalArgumentException("the steps were checked for another organisation");
         } else if (checked.accepted().stream().anyMatch(step -> step.action() instanceof Action.Unpredictable)) {
@@ -55,29 +58,25 @@ class StepWriter {
         Map<String, DespatchBook.Receiver> advised = shipments.addressees(checked.entries());
         Optional<Refusal> withoutFile = preparation.handOverFiles(checked);
         if (withoutFile.isPresent()) {
-            return session -> new Recorded.NotRecorded(List.of(withoutFile.get()));
+            return () -> new Recorded.NotRecorded(List.of(withoutFile.get()));
         }
         Map<String, String> opened = preparation.openLotsOfBrands(checked);
-        return session -> write(session, who, checked, advised, new HashMap<>(opened));
+        return () -> write(who, checked, advised, new HashMap<>(opened));
     }
 
     /**
      * The same for small sales of several users of one organisation, with a decision for each row. It leaves out a sale whose file cannot be handed
      * over.
      */
-    Function<Session, Map<Integer, Recorded.Waiting>> ofSales(
-            Map<Integer, CheckedSteps> byRow, IntFunction<SignedIn> user) {
+    Supplier<Map<Integer, Recorded.Waiting>> ofSales(Map<Integer, CheckedSteps> byRow, IntFunction<SignedIn> user) {
         List<Map.Entry<Integer, CheckedSteps>> sales = byRow.entrySet().stream()
                 .filter(sale -> preparation.handOverFiles(sale.getValue()).isEmpty())
                 .toList();
-        return session -> {
-            List<Recorded.Waiting> sent = recording.sendAll(
-                    session,
-                    sales.stream()
-                            .map(sale -> Map.entry(
-                                    user.apply(sale.getKey()),
-                                    entries(session, sale.getValue().entries(), new HashMap<>())))
-                            .toList());
+        return () -> {
+            List<Recorded.Waiting> sent = recording.sendAll(sales.stream()
+                    .map(sale -> Map.entry(
+                            user.apply(sale.getKey()), entries(sale.getValue().entries(), new HashMap<>())))
+                    .toList());
             Map<Integer, Recorded.Waiting> written = new TreeMap<>();
             for (int i = 0; i < sales.size(); i++) {
                 written.put(
@@ -89,7 +88,6 @@ class StepWriter {
     }
 
     private Recorded write(
-            Session session,
             SignedIn who,
             CheckedSteps checked,
             Map<String, DespatchBook.Receiver> advised,
@@ -100,24 +98,24 @@ class StepWriter {
                 .map(PlannedEntry::share)
                 .toList();
         // a gate may have been opened since the check
-        if (!received.isEmpty() && recording.isForGate(session, Act.RECEIVE, received)) {
+        if (!received.isEmpty() && recording.isForGate(Act.RECEIVE, received)) {
             return new Recorded.NotRecorded(List.of(new Refusal("", GatedParts.ONLY_AT_GATE)));
         }
         Map<String, String> numbers = new HashMap<>();
         checked.entries()
                 .forEach(entry -> entry.label()
                         .ifPresent(label -> numbers.put(entry.share().unit().orElseThrow(), label)));
-        unitLabelRepository.keepAll(session, numbers);
+        unitLabelRepository.keepAll(numbers);
         List<Long> rows = new ArrayList<>();
         for (List<PlannedEntry> ofOneAct : byAct(checked.entries())) {
-            rows.addAll(send(session, who, ofOneAct, advised, lotIds));
+            rows.addAll(send(who, ofOneAct, advised, lotIds));
         }
         Optional<Recorded.Unit> unit = checked.entries().reversed().stream()
                 .filter(entry -> entry.contents().isPresent()
                         && entry.record() == entry.event().act())
                 .findFirst()
                 .flatMap(entry -> entry.share().unit())
-                .map(id -> new Recorded.Unit(id, unitLabelRepository.sscc(session, id).orElse(id)));
+                .map(id -> new Recorded.Unit(id, unitLabelRepository.sscc(id).orElse(id)));
         return new Recorded.Waiting(rows, checked.items(), unit, List.of(), checked.findings());
     }
 
@@ -134,21 +132,19 @@ class StepWriter {
     }
 
     private List<Long> send(
-            Session session,
             SignedIn who,
             List<PlannedEntry> planned,
             Map<String, DespatchBook.Receiver> advised,
             Map<String, String> lotIds) {
-        if (!(entries(session, planned, lotIds).send(who) instanceof Recorded.Waiting waiting)) {
+        if (!(entries(planned, lotIds).send(who) instanceof Recorded.Waiting waiting)) {
             throw new IllegalStateException("the read model has lost an authorisation since the steps were checked");
         }
-        shipments.write(session, planned, waiting, advised);
+        shipments.write(planned, waiting, advised);
         return waiting.outboxIds();
     }
 
-    private Recording.Entries entries(Session session, List<PlannedEntry> planned, Map<String, String> lotIds) {
-        Recording.Entries entries =
-                recording.begin(session, planned.getFirst().record().written());
+    private Recording.Entries entries(List<PlannedEntry> planned, Map<String, String> lotIds) {
+        Recording.Entries entries = recording.begin(planned.getFirst().record().written());
 
         for (PlannedEntry entry : planned) {
             BrandShare share = entry.share();
@@ -156,12 +152,12 @@ class StepWriter {
                     entry.event(),
                     share,
                     entry.pallet(),
-                    (same, details) -> entry.statements(details, lot(session, entry, lotIds)));
+                    (same, details) -> entry.statements(details, lot(entry, lotIds)));
         }
         return entries;
     }
 
-    private Optional<LotRepository.Named> lot(Session session, PlannedEntry entry, Map<String, String> lotIds) {
+    private Optional<LotRepository.Named> lot(PlannedEntry entry, Map<String, String> lotIds) {
         if (!(entry.action() instanceof Action.Release(Optional<String> label, LotDays days)) || label.isEmpty()) {
             return Optional.empty();
         }
@@ -169,10 +165,10 @@ class StepWriter {
         String key = Draft.lotKey(product, label.get());
         LotRepository.Named lot = lotIds.containsKey(key)
                 ? new LotRepository.Named(lotIds.get(key), Optional.empty())
-                : lotRepository.named(session, product.iterator().next(), label.get());
+                : lotRepository.named(product.iterator().next(), label.get());
         lotIds.put(key, lot.id());
         if (entry.share().own()) {
-            lotRepository.addDays(session, lot.id(), days);
+            lotRepository.addDays(lot.id(), days);
         }
         return Optional.of(lot);
     }

@@ -19,6 +19,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -56,20 +57,30 @@ public class TaggingItems implements Decidable {
     private final CodeLookup codeLookup;
     private final TwoPersons twoPersons;
     private final Jobs jobs;
+    private final Session session;
+    private final TagRangeRepository tagRangeRepository;
 
     @Inject
-    TaggingItems(UnitOfWork unitOfWork, CodeLookup codeLookup, TwoPersons twoPersons, Jobs jobs) {
+    TaggingItems(
+            UnitOfWork unitOfWork,
+            CodeLookup codeLookup,
+            TwoPersons twoPersons,
+            Jobs jobs,
+            Session session,
+            TagRangeRepository tagRangeRepository) {
         this.unitOfWork = unitOfWork;
         this.codeLookup = codeLookup;
         this.twoPersons = twoPersons;
         this.jobs = jobs;
+        this.session = session;
+        this.tagRangeRepository = tagRangeRepository;
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Outcome ask(Selection.Range items) {
         OrganisationId brand = unitOfWork.user().organisation();
         Optional<IssuedBatch> batch = codeLookup
-                .findBatch(Sql.ascii(items.ref()))
+                .findBatch(AsciiColumn.searchValue(items.ref()))
                 .filter(first -> first.brand().equals(brand));
         if (batch.isEmpty()) {
             return new NotAsked(new Refusal("", "capture.unknown-batch"));
@@ -85,8 +96,8 @@ public class TaggingItems implements Decidable {
         String ref = batch.get().ref();
         CanonicalJson content =
                 CanonicalJson.EMPTY.with("batch", ref).with("count", count).with("first", items.first());
-        return new Asked(unitOfWork.inOwnDatabase(session ->
-                twoPersons.ask(session, new Question(kind(), ref, content)).id()));
+        return new Asked(unitOfWork.inTransaction(
+                () -> twoPersons.ask(new Question(kind(), ref, content)).id()));
     }
 
     /** Newest first. */
@@ -100,7 +111,7 @@ public class TaggingItems implements Decidable {
                 "SELECT id, ref, first_index, last_index, created_at, withdrawn_at, (SELECT COUNT(*) FROM tag_tap t WHERE t.ref = r.ref"
                         + " AND t.item_index BETWEEN r.first_index AND r.last_index AND t.chips <> '') FROM tag_range r WHERE ?",
                 condition);
-        return unitOfWork.inOwnDatabase(session -> ranges.list(
+        return unitOfWork.inTransaction(() -> ranges.list(
                 session,
                 row -> new TagRange(
                         row.getString(1),
@@ -112,15 +123,9 @@ public class TaggingItems implements Decidable {
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public ListRows<TagRange> page(ListQuery query) {
-        SqlList list = new SqlList(
-                        "id",
-                        Sql.of("tag_range WHERE ?", SqlList.containing(query.text(), "ref")),
-                        "created_at DESC, id")
-                .sortable("what", "ref")
-                .sortable("when", "created_at")
-                .sortable("state", "withdrawn_at");
+
         return unitOfWork
-                .inOwnDatabase(session -> list.keys(session, query))
+                .inTransaction(() -> tagRangeRepository.pageIds(query))
                 .load(ids -> ranges(SqlList.inOrder("id", ids)));
     }
 
@@ -131,8 +136,10 @@ public class TaggingItems implements Decidable {
     @Allowed(Role.BRAND_ADMIN)
     public boolean withdraw(String id) {
         Caller.requireRecentFactor();
-        return unitOfWork.inOwnDatabase(session -> {
-            List<Sql> within = Sql.of("SELECT ref, first_index, last_index FROM tag_range WHERE id = ?", Sql.ascii(id))
+        return unitOfWork.inTransaction(() -> {
+            List<Sql> within = Sql.of(
+                            "SELECT ref, first_index, last_index FROM tag_range WHERE id = ?",
+                            AsciiColumn.searchValue(id))
                     .list(
                             session,
                             row -> Sql.of(
@@ -142,7 +149,7 @@ public class TaggingItems implements Decidable {
                                     row.getInt(3)));
             within.forEach(range -> Sql.of(
                             "UPDATE tag_range SET withdrawn_at = ? WHERE withdrawn_at = 0 AND ?",
-                            TaggedItems.changeTime(session, unitOfWork.now()),
+                            tagRangeRepository.changeTime(unitOfWork.now()),
                             range)
                     .execute(session));
             return !within.isEmpty();
@@ -160,14 +167,9 @@ public class TaggingItems implements Decidable {
     }
 
     @Override
-    public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
-        Job job = jobs.start(
-                session,
-                new JobRequest(
-                        kind(),
-                        request.subject(),
-                        request.content(),
-                        request.content().whole("count")));
+    public Execution execute(SignedIn decider, ApprovalRequest request) {
+        Job job = jobs.start(new JobRequest(
+                kind(), request.subject(), request.content(), request.content().whole("count")));
         return new Executed("job:" + job.id());
     }
 }

@@ -15,7 +15,6 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.SecretResult;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -40,13 +39,20 @@ class WritingTagFile implements JobHandler {
     private final RevealingCodes revealing;
     private final LabelAddresses addresses;
     private final Clock clock;
+    private final TagRangeRepository tagRangeRepository;
 
     @Inject
-    WritingTagFile(Databases databases, RevealingCodes revealing, LabelAddresses addresses, Clock clock) {
+    WritingTagFile(
+            Databases databases,
+            RevealingCodes revealing,
+            LabelAddresses addresses,
+            Clock clock,
+            TagRangeRepository tagRangeRepository) {
         this.databases = databases;
         this.revealing = revealing;
         this.addresses = addresses;
         this.clock = clock;
+        this.tagRangeRepository = tagRangeRepository;
     }
 
     @Override
@@ -80,12 +86,9 @@ class WritingTagFile implements JobHandler {
                 run.progress(done, codes.size());
             }
         }
-        databases.of(brand, session -> {
-            run.passPointOfNoReturn(session);
-            Sql.of(
-                            "INSERT INTO tag_range (id, ref, first_index, last_index, created_at) VALUES (?) ON DUPLICATE KEY UPDATE id = id",
-                            List.of(run.id(), ref, first, last, TaggedItems.changeTime(session, clock.millis())))
-                    .execute(session);
+        databases.inTransaction(brand, () -> {
+            run.passPointOfNoReturn();
+            tagRangeRepository.insert(run.id(), ref, first, last, clock.millis());
             return true;
         });
         String name = "nfc-" + ref + "-" + first + "-" + last + ".csv";

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Movement;
@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Says which goods the organisation's records are about, so that a list can tell them apart. */
 @ApplicationScoped
@@ -36,27 +35,33 @@ public class RecordedGoods {
     public record About(List<String> labels, int units, List<String> batches, int items) {}
 
     private final Databases databases;
-    private final Outbox outbox;
+
     private final UnitLabelRepository unitLabelRepository;
     private final CurrentUser user;
+    private final OutboxRepository outboxRepository;
 
     @Inject
-    RecordedGoods(Databases databases, Outbox outbox, UnitLabelRepository unitLabelRepository, CurrentUser user) {
+    RecordedGoods(
+            Databases databases,
+            UnitLabelRepository unitLabelRepository,
+            CurrentUser user,
+            OutboxRepository outboxRepository) {
         this.databases = databases;
-        this.outbox = outbox;
+
         this.unitLabelRepository = unitLabelRepository;
         this.user = user;
+        this.outboxRepository = outboxRepository;
     }
 
     /** By the id of the record. */
     public Map<Long, About> of(List<Long> records) {
-        return databases.of(
+        return databases.inTransaction(
                 user.required().organisation(),
-                session -> outbox.statements(session, records).entrySet().stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, one -> about(session, one.getValue()))));
+                () -> outboxRepository.statements(records).entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, one -> about(one.getValue()))));
     }
 
-    private About about(Session session, List<Statement> statements) {
+    private About about(List<Statement> statements) {
         // the shipment of a case first takes it off its pallet, which stays
         boolean moves = statements.stream().anyMatch(Movement.class::isInstance);
         Set<String> units = new LinkedHashSet<>();
@@ -76,7 +81,7 @@ public class RecordedGoods {
         return new About(
                 units.stream()
                         .limit(UNITS_NAMED_MAX)
-                        .map(unit -> unitLabelRepository.sscc(session, unit).orElse(unit))
+                        .map(unit -> unitLabelRepository.sscc(unit).orElse(unit))
                         .toList(),
                 units.size(),
                 items.stream().map(BatchItems::batch).distinct().toList(),

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Movement;
@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hibernate.Session;
 
 /** Finds in the text of a refusal what the validators found wrong, and with which goods. */
 @ApplicationScoped
@@ -53,25 +52,32 @@ public class RefusedRecords {
     public record Said(Finding finding, NamedGoods goods, boolean some) {}
 
     private final Databases databases;
-    private final Outbox outbox;
+
     private final UnitLabelRepository unitLabelRepository;
     private final CurrentUser user;
+    private final OutboxRepository outboxRepository;
 
     @Inject
-    RefusedRecords(Databases databases, Outbox outbox, UnitLabelRepository unitLabelRepository, CurrentUser user) {
+    RefusedRecords(
+            Databases databases,
+            UnitLabelRepository unitLabelRepository,
+            CurrentUser user,
+            OutboxRepository outboxRepository) {
         this.databases = databases;
-        this.outbox = outbox;
+
         this.unitLabelRepository = unitLabelRepository;
         this.user = user;
+        this.outboxRepository = outboxRepository;
     }
 
     /** The finding for a refused record; empty when the refusal was not about the state of goods. */
     public Optional<Said> find(long submission) {
-        return databases.of(
+        return databases.inTransaction(
                 user.required().organisation(),
-                session -> outbox.refused(session, submission)
+                () -> outboxRepository
+                        .refused(submission)
                         .flatMap(refused -> said(refused.detail(), refused.statements()))
-                        .map(said -> labelled(session, said)));
+                        .map(said -> labelled(said)));
     }
 
     static Optional<Said> said(String detail, List<Statement> statements) {
@@ -107,12 +113,13 @@ public class RefusedRecords {
         return NamedGoods.items(items.get(0).batch(), ranges.ranges().get(0).first(), ranges.last());
     }
 
-    private Said labelled(Session session, Said said) {
+    private Said labelled(Said said) {
         return said.goods().isItems()
                 ? said
                 : new Said(
                         said.finding(),
-                        NamedGoods.unit(unitLabelRepository.sscc(session, said.goods().unit())
+                        NamedGoods.unit(unitLabelRepository
+                                .sscc(said.goods().unit())
                                 .orElse(said.goods().unit())),
                         said.some());
     }

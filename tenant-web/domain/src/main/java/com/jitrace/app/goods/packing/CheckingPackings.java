@@ -17,9 +17,8 @@ import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.ItemQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -46,6 +45,7 @@ class CheckingPackings {
     private final SelectionResolver resolver;
     private final RecordingMovements movements;
     private final LotRepository lotRepository;
+    private final ItemQueries itemQueries;
 
     @Inject
     CheckingPackings(
@@ -53,12 +53,14 @@ class CheckingPackings {
             VisibleCodes visibleCodes,
             SelectionResolver resolver,
             RecordingMovements movements,
-            LotRepository lotRepository) {
+            LotRepository lotRepository,
+            ItemQueries itemQueries) {
         this.lotRepository = lotRepository;
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
         this.resolver = resolver;
         this.movements = movements;
+        this.itemQueries = itemQueries;
     }
 
     /** The items among these codes that are the organisation's own, or of a brand for which it works. */
@@ -159,14 +161,12 @@ class CheckingPackings {
 
     /** The items of this one's batch that the record has in the lot. */
     private BitSet inLot(IssuedItem item, String label) {
-        return unitOfWork.inDatabaseOf(item.brand(), session -> {
+        return unitOfWork.inDatabaseOf(item.brand(), () -> {
             BitSet items = new BitSet();
-            lotRepository.find(session, item.productId(), label)
-                    .ifPresent(lot -> Sql.of(
-                                    "SELECT first_index, last_index FROM rm_run WHERE ref = ? AND lot = ?",
-                                    item.ref(),
-                                    lot.id())
-                            .list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)))
+            lotRepository
+                    .find(item.productId(), label)
+                    .ifPresent(lot -> itemQueries
+                            .itemsInLot(item.ref(), lot.id())
                             .forEach(span -> items.set(span.first(), span.last() + 1)));
             return items;
         });

@@ -19,7 +19,6 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FileField;
@@ -35,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Imports a line's file of items, cases and pallets. A job records all of it or nothing. */
 @ApplicationScoped
@@ -52,6 +50,7 @@ public class LineImporter implements Importer {
     private final RecordingMovements movements;
     private final LotRepository lotRepository;
     private final UnitLabelRepository unitLabelRepository;
+    private final PackingFileRepository packingFileRepository;
 
     @Inject
     LineImporter(
@@ -59,12 +58,14 @@ public class LineImporter implements Importer {
             CheckingPackings checking,
             RecordingMovements movements,
             LotRepository lotRepository,
-            UnitLabelRepository unitLabelRepository) {
+            UnitLabelRepository unitLabelRepository,
+            PackingFileRepository packingFileRepository) {
         this.unitOfWork = unitOfWork;
         this.checking = checking;
         this.movements = movements;
         this.lotRepository = lotRepository;
         this.unitLabelRepository = unitLabelRepository;
+        this.packingFileRepository = packingFileRepository;
     }
 
     @Override
@@ -105,7 +106,7 @@ public class LineImporter implements Importer {
             throw new UnreadableTable("movements.nothing");
         }
         Set<String> cases = items.stream().map(item -> item.inCase().value()).collect(Collectors.toSet());
-        Map<String, String> before = unitOfWork.inOwnDatabase(session -> unitLabelRepository.units(session, cases));
+        Map<String, String> before = unitOfWork.inTransaction(() -> unitLabelRepository.units(cases));
         Map<Code, IssuedItem> own =
                 checking.ownItems(items.stream().map(PackedItem::code).toList());
         StatedLots stated = new StatedLots(unitOfWork, lotRepository);
@@ -124,12 +125,12 @@ public class LineImporter implements Importer {
         check.setFact(CASES, cases.size());
         return run -> movements.record(
                 plan.steps(),
-                (session, write) -> run.whole(session, () -> {
-                    Optional<String> taken = takenMeanwhile(session, cases, before);
+                write -> run.whole(() -> {
+                    Optional<String> taken = takenMeanwhile(cases, before);
                     if (taken.isPresent()) {
                         return ListOutcome.NotStored.of(LineFile.CASE, "line.number-in-use", taken.get());
                     }
-                    stated.store(session);
+                    stated.store();
                     return StepReport.outcome(write.get());
                 }));
     }
@@ -169,24 +170,22 @@ public class LineImporter implements Importer {
     }
 
     /** A file that was sent twice has two jobs, which pass their checks side by side. They take turns by locking one row, and the second stops here. */
-    private Optional<String> takenMeanwhile(Session session, Set<String> cases, Map<String, String> before) {
-        Sql.of("INSERT INTO packing_file (id, content) VALUES ('turn', '') ON DUPLICATE KEY UPDATE id = id")
-                .execute(session);
-        return unitLabelRepository.units(session, cases).keySet().stream()
+    private Optional<String> takenMeanwhile(Set<String> cases, Map<String, String> before) {
+        packingFileRepository.insert();
+        return unitLabelRepository.units(cases).keySet().stream()
                 .filter(number -> !before.containsKey(number))
                 .findFirst();
     }
 
     /** Each stored row is its line, followed by the cells; only the lot can have commas. */
     @Override
-    public Table adopt(Session session, CanonicalJson parameters) {
+    public Table adopt(CanonicalJson parameters) {
         List<String> header = List.of(LineFile.CODE, LineFile.CASE, LineFile.PALLET, ReleaseColumns.LOT);
-        List<List<String>> rows =
-                Sql.of("SELECT content FROM packing_file WHERE id = ?", parameters.text("file")).texts(session).stream()
-                        .flatMap(String::lines)
-                        .map(row -> List.of(row.split(",", header.size() + 1)))
-                        .toList();
-        Sql.of("DELETE FROM packing_file WHERE id = ?", parameters.text("file")).execute(session);
+        List<List<String>> rows = packingFileRepository.content(parameters).stream()
+                .flatMap(String::lines)
+                .map(row -> List.of(row.split(",", header.size() + 1)))
+                .toList();
+        packingFileRepository.delete(parameters);
         return new Table(
                 header,
                 rows.stream().map(row -> row.subList(1, row.size())).toList(),

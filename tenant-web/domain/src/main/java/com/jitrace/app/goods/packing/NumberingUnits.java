@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -10,13 +11,11 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * Creates SSCCs for the cases and pallets of a brand with a GS1 company prefix: extension digit, prefix, serial number, check digit. Each number is
@@ -32,13 +31,23 @@ public class NumberingUnits {
     private final Organisations organisations;
     private final CurrentUser user;
     private final Partnerships partnerships;
+    private final SsccSerialRepository ssccSerialRepository;
+    private final UnitLabelRepository unitLabelRepository;
 
     @Inject
-    NumberingUnits(Databases databases, Organisations organisations, CurrentUser user, Partnerships partnerships) {
+    NumberingUnits(
+            Databases databases,
+            Organisations organisations,
+            CurrentUser user,
+            Partnerships partnerships,
+            SsccSerialRepository ssccSerialRepository,
+            UnitLabelRepository unitLabelRepository) {
         this.partnerships = partnerships;
         this.databases = databases;
         this.organisations = organisations;
         this.user = user;
+        this.ssccSerialRepository = ssccSerialRepository;
+        this.unitLabelRepository = unitLabelRepository;
     }
 
     /** Whether this brand has a GS1 company prefix. */
@@ -62,38 +71,31 @@ public class NumberingUnits {
         return partnerships
                 .lasting(user.required().organisation(), brand)
                 .flatMap(party -> prefix(brand))
-                .map(prefix -> databases.of(
+                .map(prefix -> databases.inTransaction(
                         brand,
-                        session -> Stream.generate(() -> next(session, prefix))
+                        () -> Stream.generate(() -> next(prefix))
                                 .limit(count)
                                 .flatMap(Optional::stream)
                                 .toList()))
                 .orElse(List.of());
     }
 
-    private static Optional<Sscc> next(Session session, String prefix) {
-        SsccSerial serial = session.find(SsccSerial.class, prefix, LockModeType.PESSIMISTIC_WRITE);
+    private Optional<Sscc> next(String prefix) {
+        SsccSerial serial = ssccSerialRepository.lock(prefix).orElse(null);
         if (serial == null) {
             serial = new SsccSerial(prefix);
-            session.persist(serial);
+            ssccSerialRepository.insert(serial);
         }
         int digits = SERIAL_AND_PREFIX_DIGITS - prefix.length();
         String number = String.valueOf(serial.take());
         while (number.length() <= digits) {
             Sscc sscc = Sscc.withCheck(EXTENSION + prefix + "0".repeat(digits - number.length()) + number);
-            if (isFree(session, sscc)) {
+            if (unitLabelRepository.isSsccFree(sscc)) {
                 return Optional.of(sscc);
             }
             number = String.valueOf(serial.take());
         }
         return Optional.empty();
-    }
-
-    private static boolean isFree(Session session, Sscc sscc) {
-        return session.createQuery("select count(l) from UnitLabel l where l.sscc = :sscc", Long.class)
-                        .setParameter("sscc", sscc.value())
-                        .getSingleResult()
-                == 0;
     }
 
     /** The shortest prefix, because it leaves the most serial numbers. */

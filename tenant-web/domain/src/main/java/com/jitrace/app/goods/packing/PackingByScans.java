@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * Packs by scanning: items until the case is full, then its label. Each scan is checked and stored at once, so that a wrong item is found while it
@@ -40,19 +39,28 @@ public class PackingByScans {
     private final CheckingPackings checking;
     private final RecordingMovements movements;
     private final NumberingUnits numbers;
+    private final MovementRoles movementRoles;
+    private final PackingStationRepository.Factory packingStationRepositoryFactory;
 
     @Inject
     PackingByScans(
-            UnitOfWork unitOfWork, CheckingPackings checking, RecordingMovements movements, NumberingUnits numbers) {
+            UnitOfWork unitOfWork,
+            CheckingPackings checking,
+            RecordingMovements movements,
+            NumberingUnits numbers,
+            MovementRoles movementRoles,
+            PackingStationRepository.Factory packingStationRepositoryFactory) {
         this.unitOfWork = unitOfWork;
         this.checking = checking;
         this.movements = movements;
         this.numbers = numbers;
+        this.movementRoles = movementRoles;
+        this.packingStationRepositoryFactory = packingStationRepositoryFactory;
     }
 
     /** The signed-in person's station. */
     public Optional<Station> station() {
-        return unitOfWork.inOwnDatabase(session -> row(session).read());
+        return unitOfWork.inTransaction(() -> row().read());
     }
 
     /** What is printed on the items of the open case. */
@@ -61,7 +69,7 @@ public class PackingByScans {
     }
 
     public List<Refusal> start(Station.Setup setup) {
-        if (!MovementRoles.allow(unitOfWork, Act.RELEASE)) {
+        if (!movementRoles.allow(unitOfWork, Act.RELEASE)) {
             return refused("line.no-right");
         } else if (setup.itemsPerCase() < 1
                 || setup.itemsPerCase() > Station.ITEMS_PER_CASE_MAX
@@ -73,12 +81,11 @@ public class PackingByScans {
         } else if (setup.numbered() && !numbers.isPossibleForAnyBrand()) {
             return refused("line.no-numbers");
         }
-        return unitOfWork.inOwnDatabase(session -> {
-            if (row(session).read().isPresent()) {
+        return unitOfWork.inTransaction(() -> {
+            if (row().read().isPresent()) {
                 return refused("line.started");
             }
-            row(session)
-                    .write(
+            row().write(
                             new Station(setup, Station.Awaited.ITEM, List.of(), LotDays.NONE, List.of(), List.of()),
                             unitOfWork.now());
             return List.of();
@@ -122,8 +129,8 @@ public class PackingByScans {
 
     /** Ends the work. The items of an open case stay unpacked, and the cases of an open pallet stay without one. */
     public void finish() {
-        unitOfWork.inOwnDatabase(session -> {
-            row(session).delete();
+        unitOfWork.inTransaction(() -> {
+            row().delete();
             return true;
         });
     }
@@ -199,11 +206,11 @@ public class PackingByScans {
 
     /** Stores the next state together with its records, and then numbers a unit that has become full. */
     private List<Refusal> advance(Station from, Station to, List<CheckedSteps> lists) {
-        List<Refusal> refusals = movements.recordAll(lists, session -> {
-            if (!row(session).read().equals(Optional.of(from))) {
+        List<Refusal> refusals = movements.recordAll(lists, () -> {
+            if (!row().read().equals(Optional.of(from))) {
                 return Optional.of(new Refusal("", "line.two-scanners"));
             }
-            row(session).write(to, unitOfWork.now());
+            row().write(to, unitOfWork.now());
             return Optional.empty();
         });
         if (!refusals.isEmpty()
@@ -221,8 +228,8 @@ public class PackingByScans {
         return station().map(step).orElseGet(() -> refused("line.not-started"));
     }
 
-    private PackingStationRepository row(Session session) {
-        return new PackingStationRepository(session, unitOfWork.user().accountId());
+    private PackingStationRepository row() {
+        return packingStationRepositoryFactory.create(unitOfWork.user().accountId());
     }
 
     private static List<Refusal> refused(String code, Object... arguments) {

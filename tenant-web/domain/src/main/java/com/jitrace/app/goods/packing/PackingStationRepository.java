@@ -5,6 +5,8 @@ import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -74,5 +76,20 @@ record PackingStationRepository(Session session, String account) {
         return text.isEmpty()
                 ? List.of()
                 : Arrays.stream(text.split(" ")).map(value).toList();
+    }
+
+    /** Holds what each {@link PackingStationRepository} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final Session session;
+
+        @Inject
+        Factory(Session session) {
+            this.session = session;
+        }
+
+        PackingStationRepository create(String account) {
+            return new PackingStationRepository(session, account);
+        }
     }
 }

@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.approval.Decidable;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.job.Jobs;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -17,18 +16,28 @@ import java.time.Clock;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Starts the job of a print order that a second person has approved. */
 @ApplicationScoped
 class ApprovingPrints implements Decidable {
     private final Jobs jobs;
     private final Clock clock;
+    private final HiddenCodeRangeRepository hiddenCodeRangeRepository;
+    private final PrintOrderListRepository printOrderListRepository;
+    private final PrintOrderRepository.Factory printOrderRepositoryFactory;
 
     @Inject
-    ApprovingPrints(Jobs jobs, Clock clock) {
+    ApprovingPrints(
+            Jobs jobs,
+            Clock clock,
+            HiddenCodeRangeRepository hiddenCodeRangeRepository,
+            PrintOrderListRepository printOrderListRepository,
+            PrintOrderRepository.Factory printOrderRepositoryFactory) {
         this.jobs = jobs;
         this.clock = clock;
+        this.hiddenCodeRangeRepository = hiddenCodeRangeRepository;
+        this.printOrderListRepository = printOrderListRepository;
+        this.printOrderRepositoryFactory = printOrderRepositoryFactory;
     }
 
     @Override
@@ -47,15 +56,13 @@ class ApprovingPrints implements Decidable {
     }
 
     @Override
-    public boolean isWithdrawn(Session session, ApprovalRequest request) {
-        return Sql.of("SELECT COUNT(*) FROM print_order WHERE approval_id = ? AND withdrawn = 0", request.id())
-                        .number(session)
-                == 0;
+    public boolean isWithdrawn(ApprovalRequest request) {
+        return printOrderListRepository.hasOrderOfApproval(request.id());
     }
 
     @Override
-    public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
-        PrintOrderRepository rows = new PrintOrderRepository(session, decider.organisation(), clock.millis());
+    public Execution execute(SignedIn decider, ApprovalRequest request) {
+        PrintOrderRepository rows = printOrderRepositoryFactory.create(decider.organisation(), clock.millis());
         PrintOrder order = rows.lock(request.content().text("order"));
         if (order.withdrawn()) {
             return new Hindered("print.decline-withdrawn", "");
@@ -66,13 +73,12 @@ class ApprovingPrints implements Decidable {
     Executed start(PrintOrderRepository rows, PrintOrder order) {
         if (order.hasHiddenCodes()) {
             List<Pieces.Stretch> items = order.items().stretches();
-            HiddenCodeRangeRepository.add(
-                    rows.session(),
+            hiddenCodeRangeRepository.add(
                     items.getFirst().ref(),
                     items.getFirst().span().first(),
                     items.getLast().span().last());
         }
-        String job = jobs.start(rows.session(), order.writing()).id();
+        String job = jobs.start(order.writing()).id();
         rows.update(order.id(), "job_id = ?, download_open = 1", job);
         return new Executed("job:" + job);
     }

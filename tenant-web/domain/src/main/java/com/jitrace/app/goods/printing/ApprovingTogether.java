@@ -4,14 +4,13 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.Decidable;
-import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.BatchQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Starts the print orders of several products that a second person has approved at once. */
 @ApplicationScoped
@@ -20,11 +19,19 @@ class ApprovingTogether implements Decidable {
 
     private final ApprovingPrints single;
     private final Clock clock;
+    private final PrintOrderRepository.Factory printOrderRepositoryFactory;
+    private final BatchQueries batchQueries;
 
     @Inject
-    ApprovingTogether(ApprovingPrints single, Clock clock) {
+    ApprovingTogether(
+            ApprovingPrints single,
+            Clock clock,
+            PrintOrderRepository.Factory printOrderRepositoryFactory,
+            BatchQueries batchQueries) {
         this.single = single;
         this.clock = clock;
+        this.printOrderRepositoryFactory = printOrderRepositoryFactory;
+        this.batchQueries = batchQueries;
     }
 
     @Override
@@ -43,13 +50,13 @@ class ApprovingTogether implements Decidable {
     }
 
     @Override
-    public boolean isWithdrawn(Session session, ApprovalRequest request) {
-        return single.isWithdrawn(session, request);
+    public boolean isWithdrawn(ApprovalRequest request) {
+        return single.isWithdrawn(request);
     }
 
     @Override
-    public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
-        PrintOrderRepository rows = new PrintOrderRepository(session, decider.organisation(), clock.millis());
+    public Execution execute(SignedIn decider, ApprovalRequest request) {
+        PrintOrderRepository rows = printOrderRepositoryFactory.create(decider.organisation(), clock.millis());
         List<PrintOrder> orders = rows.lockApproved(request.id()).stream()
                 .filter(order -> !order.withdrawn())
                 .toList();
@@ -57,7 +64,7 @@ class ApprovingTogether implements Decidable {
             return new Hindered("print.decline-withdrawn", "");
         }
         for (PrintOrder order : orders) {
-            if (session.find(CertifiedBatch.class, order.ref()) == null) {
+            if (batchQueries.findBatch(order.ref()).isEmpty()) {
                 return new Hindered("print.codes-waiting", order.product());
             }
         }

@@ -12,7 +12,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Sorts codes by what has become of them, in the caller's transaction on their brand's database. */
 @ApplicationScoped
@@ -29,17 +28,17 @@ class CodeStates {
     }
 
     /** Those of a range with this status on the chain. */
-    Pieces having(Session session, String ref, Run.Span span, String status) {
+    Pieces having(String ref, Run.Span span, String status) {
         return Pieces.of(
-                Run.within(readModelQueries.runs(session, ref, span.first(), span.last()), span.first(), span.last()).stream()
+                Run.within(readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last()).stream()
                         .filter(run -> run.state().status().equals(status))
                         .map(run -> new Pieces.Stretch(ref, run.span()))
                         .toList());
     }
 
     /** The order's codes that were only issued and have no pending record; empty while too many records are pending to tell. */
-    Optional<Pieces> untouched(Session session, PrintOrder order) {
-        return outbox.allOnTheirWay(session, List.of(), PENDING_ROWS_MAX)
+    Optional<Pieces> untouched(PrintOrder order) {
+        return outbox.allOnTheirWay(List.of(), PENDING_ROWS_MAX)
                 .map(rows -> Pieces.ofItems(rows.stream()
                         .flatMap(row -> row.statements().stream())
                         .flatMap(statement ->
@@ -47,7 +46,7 @@ class CodeStates {
                                         ? loose.items().stream()
                                         : Stream.empty())
                         .toList()))
-                .map(pending -> having(session, order.ref(), order.span(), ItemState.ISSUED)
+                .map(pending -> having(order.ref(), order.span(), ItemState.ISSUED)
                         .and(order.items())
                         .without(pending));
     }

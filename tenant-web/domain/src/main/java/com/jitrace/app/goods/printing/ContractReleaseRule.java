@@ -10,7 +10,6 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Act;
@@ -18,7 +17,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * A contract manufacturer releases only labels that it has: those that it scans, and by numbers those of its print orders. Only the brand's record
@@ -29,11 +27,13 @@ class ContractReleaseRule implements MovementRule {
 
     private final FreshReads reads;
     private final CodeStates states;
+    private final PrintOrderListRepository printOrderListRepository;
 
     @Inject
-    ContractReleaseRule(FreshReads reads, CodeStates states) {
+    ContractReleaseRule(FreshReads reads, CodeStates states, PrintOrderListRepository printOrderListRepository) {
         this.reads = reads;
         this.states = states;
+        this.printOrderListRepository = printOrderListRepository;
     }
 
     @Override
@@ -50,27 +50,24 @@ class ContractReleaseRule implements MovementRule {
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
         return BlockedGoods.refusals(movement.shares().stream()
                 .filter(share -> !share.own())
-                .flatMap(share -> reads
-                        .confirmed(
-                                share.party().tenant(),
-                                session ->
-                                        blocked(session, share, movement.input().scanned()))
-                        .stream())
+                .flatMap(share ->
+                        reads
+                                .confirmed(
+                                        share.party().tenant(),
+                                        () -> blocked(share, movement.input().scanned()))
+                                .stream())
                 .toList());
     }
 
-    private List<BlockedGoods> blocked(Session brand, BrandShare share, Pieces scanned) {
+    private List<BlockedGoods> blocked(BrandShare share, Pieces scanned) {
         Pieces named = Pieces.ofItems(share.items());
-        Pieces unseen = Sql.of(
-                        "SELECT ref, items FROM print_order WHERE ref IN (?) AND printer = ? AND downloads > 0 AND withdrawn = 0",
-                        named.refs(),
-                        share.party().id())
-                .list(brand, row -> ItemRanges.parse(row.getString(1), row.getString(2)))
+        Pieces unseen = printOrderListRepository
+                .downloadedItems(named.refs(), share.party().id())
                 .stream()
                 .reduce(named.without(scanned), Pieces::without);
         Pieces seen = named.without(unseen);
-        Pieces used = seen.without(having(brand, seen, ItemState.ISSUED));
-        Pieces cancelled = having(brand, used, ItemState.CANCELLED);
+        Pieces used = seen.without(having(seen, ItemState.ISSUED));
+        Pieces cancelled = having(used, ItemState.CANCELLED);
         return Stream.of(
                         blocked(unseen, BlockReason.NOT_PRINTED_HERE),
                         blocked(cancelled, BlockReason.CANCELLED),
@@ -79,13 +76,12 @@ class ContractReleaseRule implements MovementRule {
                 .toList();
     }
 
-    private Pieces having(Session brand, Pieces items, String status) {
+    private Pieces having(Pieces items, String status) {
         return Pieces.of(items.items().stream()
                         .flatMap(batch -> {
                             List<Run.Span> spans = Run.Span.of(batch);
                             return states
                                     .having(
-                                            brand,
                                             batch.batch(),
                                             new Run.Span(
                                                     spans.getFirst().first(),

@@ -25,12 +25,14 @@ public class HandingOverPrints {
     private final PrintOrderBook book;
     private final Jobs jobs;
     private final SecurityLog log;
+    private final PrintingQueries printingQueries;
 
     @Inject
-    HandingOverPrints(PrintOrderBook book, Jobs jobs, SecurityLog log) {
+    HandingOverPrints(PrintOrderBook book, Jobs jobs, SecurityLog log, PrintingQueries printingQueries) {
         this.book = book;
         this.jobs = jobs;
         this.log = log;
+        this.printingQueries = printingQueries;
     }
 
     /** The download counts from its start, because the server cannot know how much of it arrived. */
@@ -53,8 +55,8 @@ public class HandingOverPrints {
             rows.update(order.id(), "downloads = downloads + 1");
             CodeDownload download = new CodeDownload(
                     order.ref(), who, order.archive().job(), file.get().result(), rows.now());
-            rows.session().persist(book.isOwn(order) ? download : download.byPartner(who.organisationName()));
-            log.record(rows.session(), who, SecurityEvent.Kind.EXPORT, download.fileName());
+            printingQueries.insertDownload(book.isOwn(order), download, who);
+            log.recordInTransaction(who, SecurityEvent.Kind.EXPORT, download.fileName());
             book.publish(rows, order, PrintState.DOWNLOADED);
             return PrintOutcome.done(file.get());
         });
@@ -88,11 +90,8 @@ public class HandingOverPrints {
             if (file(rows, order).isPresent()) {
                 return book.publish(rows, order, PrintState.READY);
             }
-            rows.update(
-                    order.id(),
-                    "job_id = ?",
-                    jobs.start(rows.session(), order.writing()).id());
-            rows.session().flush();
+            rows.update(order.id(), "job_id = ?", jobs.start(order.writing()).id());
+            PrintingQueries.flushOrders(rows);
             return PrintOutcome.done(rows.get(order.id()));
         });
     }
@@ -113,7 +112,6 @@ public class HandingOverPrints {
     }
 
     private Optional<Jobs.Readable> file(PrintOrderRepository rows, PrintOrder order) {
-        return jobs.secret(rows.session(), order.brand(), order.archive().job())
-                .filter(one -> Files.exists(one.file()));
+        return jobs.secret(order.brand(), order.archive().job()).filter(one -> Files.exists(one.file()));
     }
 }

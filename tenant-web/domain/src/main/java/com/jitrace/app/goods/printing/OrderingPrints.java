@@ -12,8 +12,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.Question;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
@@ -23,7 +23,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Orders labels. They show codes, so another person must approve the order ({@link ApprovingPrints}). */
 @ApplicationScoped
@@ -36,6 +35,9 @@ public class OrderingPrints {
     private final ProofingLabels proofing;
     private final CodeStates states;
     private final TwoPersons twoPersons;
+    private final PrintOrderRepository.Factory printOrderRepositoryFactory;
+    private final PrintingQueries printingQueries;
+    private final BatchQueries batchQueries;
 
     @Inject
     OrderingPrints(
@@ -43,20 +45,23 @@ public class OrderingPrints {
             DesigningLabels designs,
             ProofingLabels proofing,
             CodeStates states,
-            TwoPersons twoPersons) {
+            TwoPersons twoPersons,
+            PrintOrderRepository.Factory printOrderRepositoryFactory,
+            PrintingQueries printingQueries,
+            BatchQueries batchQueries) {
         this.unitOfWork = unitOfWork;
         this.designs = designs;
         this.proofing = proofing;
         this.states = states;
         this.twoPersons = twoPersons;
+        this.printOrderRepositoryFactory = printOrderRepositoryFactory;
+        this.printingQueries = printingQueries;
+        this.batchQueries = batchQueries;
     }
 
     /** The partners to which an order can go. */
     public List<Partners.Addressee> printers() {
-        return unitOfWork.inOwnDatabase(session -> Sql.of(
-                        "SELECT party_id, name FROM partner WHERE party_id IN (?) ORDER BY name",
-                        PrintOrderRepository.authorisedParties(unitOfWork.now()))
-                .list(session, row -> new Partners.Addressee(row.getString(1), row.getString(2))));
+        return unitOfWork.inTransaction(() -> printingQueries.printers(unitOfWork.now()));
     }
 
     /** @param party "" for the brand itself */
@@ -85,13 +90,13 @@ public class OrderingPrints {
         return switch (proofing.ofBatch(design.get(), request.ref(), request.lot())) {
             case LabelProof.Unprintable not -> new PrintOutcome.Refused<>(not.faults());
             case LabelProof.Printable proof ->
-                unitOfWork.inOwnDatabase(session -> store(session, request, design.get(), proof, printer.get()));
+                unitOfWork.inTransaction(() -> store(request, design.get(), proof, printer.get()));
         };
     }
 
     private PrintOutcome<Ordered> store(
-            Session session, PrintRequest request, LabelDesign design, LabelProof.Printable proof, String printer) {
-        CertifiedBatch batch = session.find(CertifiedBatch.class, request.ref());
+            PrintRequest request, LabelDesign design, LabelProof.Printable proof, String printer) {
+        CertifiedBatch batch = batchQueries.findBatch(request.ref()).orElse(null);
         if (batch == null) {
             return PrintOutcome.refused("batch", "capture.unknown-batch");
         }
@@ -100,7 +105,7 @@ public class OrderingPrints {
             return PrintOutcome.refused("first", "capture.range");
         }
         Pieces items = Pieces.of(batch.ref(), request.first(), last)
-                .without(states.having(session, batch.ref(), new Run.Span(request.first(), last), ItemState.CANCELLED));
+                .without(states.having(batch.ref(), new Run.Span(request.first(), last), ItemState.CANCELLED));
         LabelFormat format = request.format();
         if (items.isEmpty() || items.count() > format.labelsMax) {
             return PrintOutcome.refused("last", "print.count-bad", format.labelsMax);
@@ -112,7 +117,8 @@ public class OrderingPrints {
             return PrintOutcome.refused(
                     "perFile", "print.per-file-bad", format.labelsPerFileMax, LabelArchive.FILES_MAX);
         }
-        PrintOrderRepository rows = new PrintOrderRepository(session, unitOfWork.user().organisation(), unitOfWork.now());
+        PrintOrderRepository rows =
+                printOrderRepositoryFactory.create(unitOfWork.user().organisation(), unitOfWork.now());
         String id = unitOfWork.newId();
         CanonicalJson question = CanonicalJson.EMPTY
                 .with("count", items.count())
@@ -122,7 +128,7 @@ public class OrderingPrints {
                 .with("repeated", orderedBefore(rows, batch.ref()).and(items).count())
                 .with("secret", design.has(LabelDesign.LabelPart.HIDDEN_CODE) ? 1 : 0);
         String approval = twoPersons
-                .ask(session, new Question(PrintOrder.KIND, batch.ref(), question))
+                .ask(new Question(PrintOrder.KIND, batch.ref(), question))
                 .id();
         rows.insert(id, request, design, items, proof.svg(), approval);
         return PrintOutcome.done(new Ordered(id, approval, proof.warnings()));
@@ -130,7 +136,7 @@ public class OrderingPrints {
 
     /** The approver is told of them: a card may repeat a label's code, but two labels with one code look like a copy. */
     private static Pieces orderedBefore(PrintOrderRepository rows, String ref) {
-        return rows.where(Sql.of("o.ref = ? AND (o.withdrawn = 0 OR o.downloads > 0)", ref)).stream()
+        return PrintOrderListRepository.notWithdrawn(rows, ref).stream()
                 .filter(order -> order.state() != PrintOrder.PrintState.DECLINED)
                 .map(PrintOrder::items)
                 .reduce(Pieces.NONE, Pieces::or);

@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Orders the codes of several products, all or none. Each gets a batch and a print order of its own, and one approval covers them all. */
 @ApplicationScoped
@@ -55,6 +54,7 @@ class OrderingTogether {
     private final DesigningLabels designs;
     private final OrderingPrints prints;
     private final TwoPersons twoPersons;
+    private final PrintOrderRepository.Factory printOrderRepositoryFactory;
 
     @Inject
     OrderingTogether(
@@ -63,13 +63,15 @@ class OrderingTogether {
             QuotaReservation reservation,
             DesigningLabels designs,
             OrderingPrints prints,
-            TwoPersons twoPersons) {
+            TwoPersons twoPersons,
+            PrintOrderRepository.Factory printOrderRepositoryFactory) {
         this.unitOfWork = unitOfWork;
         this.batchRefs = batchRefs;
         this.reservation = reservation;
         this.designs = designs;
         this.prints = prints;
         this.twoPersons = twoPersons;
+        this.printOrderRepositoryFactory = printOrderRepositoryFactory;
     }
 
     LabelChoice choose(String format, String design, String printer) throws UnreadableTable {
@@ -90,11 +92,11 @@ class OrderingTogether {
             byBatch.putIfAbsent(batchRefs.unusedRef(), lines.get(byBatch.size()));
         }
         try {
-            return unitOfWork.inOwnDatabase(session -> {
-                reservation.alone(session);
-                return run.whole(session, () -> {
-                    byBatch.forEach((ref, line) -> reserve(session, ref, line));
-                    labels.ifPresent(choice -> orderLabels(session, byBatch, choice));
+            return unitOfWork.inTransaction(() -> {
+                reservation.alone();
+                return run.whole(() -> {
+                    byBatch.forEach((ref, line) -> reserve(ref, line));
+                    labels.ifPresent(choice -> orderLabels(byBatch, choice));
                     return new ListOutcome.Stored(List.copyOf(byBatch.keySet()), lines.size(), 0, List.of());
                 });
             });
@@ -103,14 +105,14 @@ class OrderingTogether {
         }
     }
 
-    private void reserve(Session session, String ref, OrderLine line) {
-        if (reservation.reserve(session, unitOfWork.user(), ref, line.product().id(), line.count())
+    private void reserve(String ref, OrderLine line) {
+        if (reservation.reserve(unitOfWork.user(), ref, line.product().id(), line.count())
                 instanceof OrderingCodes.NotOrdered not) {
             throw new LineRefused(FieldFault.of("", not.code(), not.argument()).inLine(line.line()));
         }
     }
 
-    private void orderLabels(Session session, Map<String, OrderLine> byBatch, LabelChoice labels) {
+    private void orderLabels(Map<String, OrderLine> byBatch, LabelChoice labels) {
         CanonicalJson question = CanonicalJson.EMPTY
                 .with("batches", List.copyOf(byBatch.keySet()))
                 .with(
@@ -127,9 +129,10 @@ class OrderingTogether {
                                 .collect(Collectors.joining("; ", "", byBatch.size() > NAMED_MAX ? "; …" : "")))
                 .with("secret", labels.design().has(LabelDesign.LabelPart.HIDDEN_CODE) ? 1 : 0);
         String approval = twoPersons
-                .ask(session, new Question(ApprovingTogether.KIND, String.valueOf(byBatch.size()), question))
+                .ask(new Question(ApprovingTogether.KIND, String.valueOf(byBatch.size()), question))
                 .id();
-        PrintOrderRepository rows = new PrintOrderRepository(session, unitOfWork.user().organisation(), unitOfWork.now());
+        PrintOrderRepository rows =
+                printOrderRepositoryFactory.create(unitOfWork.user().organisation(), unitOfWork.now());
         byBatch.forEach((ref, line) -> rows.insert(
                 unitOfWork.newId(),
                 new PrintRequest(

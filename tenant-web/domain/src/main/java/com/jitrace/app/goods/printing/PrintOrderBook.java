@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** The print orders that the signed-in user can reach: a brand's own, and the approved ones that name the organisation as printer while its partnership lasts. */
 @ApplicationScoped
@@ -30,13 +31,23 @@ class PrintOrderBook {
     private final Organisations organisations;
     private final Events events;
     private final Partnerships partnerships;
+    private final Session session;
+    private final PrintOrderRepository.Factory printOrderRepositoryFactory;
 
     @Inject
-    PrintOrderBook(UnitOfWork unitOfWork, Organisations organisations, Events events, Partnerships partnerships) {
+    PrintOrderBook(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            Events events,
+            Partnerships partnerships,
+            Session session,
+            PrintOrderRepository.Factory printOrderRepositoryFactory) {
         this.partnerships = partnerships;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.events = events;
+        this.session = session;
+        this.printOrderRepositoryFactory = printOrderRepositoryFactory;
     }
 
     SignedIn user() {
@@ -86,7 +97,7 @@ class PrintOrderBook {
                 PrintOrderRepository.authorisedParties(unitOfWork.now()));
         return unitOfWork.readDatabaseOf(
                 party.tenant(),
-                session -> Sql.of(
+                () -> Sql.of(
                                 "SELECT id, ordered_at FROM print_order WHERE ? ORDER BY ordered_at DESC, id LIMIT ?",
                                 visible,
                                 rowsMax)
@@ -127,14 +138,12 @@ class PrintOrderBook {
 
     <T> T at(OrganisationId brand, Function<PrintOrderRepository, T> work) {
         return unitOfWork.inDatabaseOf(
-                brand, session -> work.apply(new PrintOrderRepository(session, brand, unitOfWork.now())));
+                brand, () -> work.apply(printOrderRepositoryFactory.create(brand, unitOfWork.now())));
     }
 
     /** Publishes a step, and returns the order as it is now. */
     PrintOutcome<PrintOrder> publish(PrintOrderRepository rows, PrintOrder order, PrintOrder.PrintState state) {
-        events.publish(
-                rows.session(),
-                new PrintOrderChanged(unitOfWork.newId(), order.id(), order.ref(), order.printer(), state));
+        events.publish(new PrintOrderChanged(unitOfWork.newId(), order.id(), order.ref(), order.printer(), state));
         return PrintOutcome.done(rows.get(order.id()));
     }
 }

@@ -6,6 +6,8 @@ import com.jitrace.app.goods.printing.PrintOrder.PrintState;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -122,5 +124,20 @@ record PrintOrderRepository(Session session, OrganisationId brand, long now) {
             case "FAILED", "CANCELLED" -> PrintState.FAILED;
             default -> row.getInt("downloads") > 0 ? PrintState.DOWNLOADED : PrintState.EXPIRED;
         };
+    }
+
+    /** Holds what each {@link PrintOrderRepository} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final Session session;
+
+        @Inject
+        Factory(Session session) {
+            this.session = session;
+        }
+
+        PrintOrderRepository create(OrganisationId brand, long now) {
+            return new PrintOrderRepository(session, brand, now);
+        }
     }
 }

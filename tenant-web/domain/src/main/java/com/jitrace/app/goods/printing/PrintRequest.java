@@ -2,7 +2,7 @@ package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -27,7 +27,7 @@ public record PrintRequest(
     public static final int NOTE_CHARACTERS_MAX = 500;
 
     public PrintRequest {
-        ref = Sql.ascii(ref.strip().toUpperCase(Locale.ROOT));
+        ref = AsciiColumn.searchValue(ref.strip().toUpperCase(Locale.ROOT));
         lot = LotRepository.tidy(lot);
         note = note.strip();
     }

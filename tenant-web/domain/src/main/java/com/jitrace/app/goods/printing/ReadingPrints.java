@@ -30,12 +30,18 @@ public class ReadingPrints {
     private final PrintOrderBook book;
     private final CodeStates states;
     private final Organisations organisations;
+    private final PrintOrderListRepository printOrderListRepository;
 
     @Inject
-    ReadingPrints(PrintOrderBook book, CodeStates states, Organisations organisations) {
+    ReadingPrints(
+            PrintOrderBook book,
+            CodeStates states,
+            Organisations organisations,
+            PrintOrderListRepository printOrderListRepository) {
         this.book = book;
         this.states = states;
         this.organisations = organisations;
+        this.printOrderListRepository = printOrderListRepository;
     }
 
     /** Newest first. */
@@ -59,8 +65,7 @@ public class ReadingPrints {
     /** The brand's orders whose reports wait for an administrator. */
     @Allowed(Role.BRAND_ADMIN)
     public List<PrintOrder> toAccept() {
-        return book.at(
-                book.user().organisation(), rows -> rows.where(Sql.of("o.report_number > 0 AND o.accepted = 0")));
+        return book.at(book.user().organisation(), rows -> PrintOrderListRepository.reportsToAccept(rows));
     }
 
     public String brandName(PrintOrder order) {
@@ -69,12 +74,7 @@ public class ReadingPrints {
 
     /** A label with a sample code, as SVG. */
     public Optional<String> preview(String id) {
-        return book.find(id)
-                .map(order -> book.at(
-                        order.brand(),
-                        rows -> Sql.of("SELECT preview FROM print_order WHERE id = ?", order.id())
-                                .texts(rows.session())
-                                .getFirst()));
+        return book.find(id).map(order -> book.at(order.brand(), rows -> printOrderListRepository.preview(order.id())));
     }
 
     /** Empty without a report, and for the printer, who must not learn which codes are on the market. */
@@ -82,9 +82,9 @@ public class ReadingPrints {
         return order.report()
                 .filter(report -> book.isOwn(order))
                 .map(report -> book.at(order.brand(), rows -> {
-                    Pieces cancelled = states.having(rows.session(), order.ref(), order.span(), ItemState.CANCELLED)
+                    Pieces cancelled = states.having(order.ref(), order.span(), ItemState.CANCELLED)
                             .and(report.wasted());
-                    Pieces unused = states.having(rows.session(), order.ref(), order.span(), ItemState.ISSUED)
+                    Pieces unused = states.having(order.ref(), order.span(), ItemState.ISSUED)
                             .and(report.wasted());
                     return new WasteBalance(
                             cancelled.count(),

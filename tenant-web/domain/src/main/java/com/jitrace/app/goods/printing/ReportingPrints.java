@@ -8,7 +8,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.chain.entry.Cancel;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
@@ -29,13 +29,16 @@ public class ReportingPrints {
     private final CodeLookup codeLookup;
     private final CodeStates states;
     private final Outbox outbox;
+    private final BatchQueries batchQueries;
 
     @Inject
-    ReportingPrints(PrintOrderBook book, CodeLookup codeLookup, CodeStates states, Outbox outbox) {
+    ReportingPrints(
+            PrintOrderBook book, CodeLookup codeLookup, CodeStates states, Outbox outbox, BatchQueries batchQueries) {
         this.book = book;
         this.codeLookup = codeLookup;
         this.states = states;
         this.outbox = outbox;
+        this.batchQueries = batchQueries;
     }
 
     /**
@@ -49,7 +52,8 @@ public class ReportingPrints {
         return book.change(id, (rows, order) -> report(rows, order, printed, lines));
     }
 
-    private PrintOutcome<PrintOrder> report(PrintOrderRepository rows, PrintOrder order, int printed, List<String> lines) {
+    private PrintOutcome<PrintOrder> report(
+            PrintOrderRepository rows, PrintOrder order, int printed, List<String> lines) {
         List<String> entries = WasteList.entries(lines);
         if (!takesReport(order)) {
             return PrintOutcome.refused("", "print.no-report");
@@ -81,7 +85,7 @@ public class ReportingPrints {
     }
 
     Function<Code, OptionalInt> codesOf(PrintOrderRepository rows, PrintOrder order) {
-        return codeLookup.indexes(rows.session(), order.brand(), order.ref());
+        return codeLookup.indexes(order.brand(), order.ref());
     }
 
     /**
@@ -95,18 +99,16 @@ public class ReportingPrints {
             if (order.report().filter(report -> report.number() == reportNumber).isEmpty()) {
                 return PrintOutcome.refused("report", "print.report-changed");
             }
-            Optional<Pieces> unused = states.untouched(rows.session(), order).map(order.wasted()::and);
+            Optional<Pieces> unused = states.untouched(order).map(order.wasted()::and);
             if (unused.isEmpty()) {
                 return PrintOutcome.refused("", "print.busy");
             }
-            String party =
-                    rows.session().find(CertifiedBatch.class, order.ref()).brand();
+            String party = batchQueries.batchOf(order.ref()).brand();
             List<Long> submissions = new ArrayList<>();
             for (Selection.OfRanges portion : ItemRanges.portions(unused.get())) {
                 Cancel cancel = new Cancel(
                         new Goods.Loose(portion.items()), Details.none().withAt(rows.now()));
-                submissions.add(
-                        outbox.add(rows.session(), order.brand(), party, "cancel", book.user(), List.of(cancel)));
+                submissions.add(outbox.add(order.brand(), party, "cancel", book.user(), List.of(cancel)));
             }
             if (order.state() != PrintOrder.PrintState.CLOSED) {
                 rows.update(order.id(), "accepted = 1");

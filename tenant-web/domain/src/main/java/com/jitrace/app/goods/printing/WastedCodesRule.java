@@ -7,7 +7,6 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,10 +17,12 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class WastedCodesRule implements MovementRule {
     private final Databases databases;
+    private final PrintOrderListRepository printOrderListRepository;
 
     @Inject
-    WastedCodesRule(Databases databases) {
+    WastedCodesRule(Databases databases, PrintOrderListRepository printOrderListRepository) {
         this.databases = databases;
+        this.printOrderListRepository = printOrderListRepository;
     }
 
     @Override
@@ -40,14 +41,8 @@ class WastedCodesRule implements MovementRule {
     }
 
     private List<Refusal> wasted(OrganisationId brand, Pieces released) {
-        Sql reports = Sql.of(
-                "SELECT ref, wasted FROM print_order WHERE ref IN (?) AND accepted = 0 AND wasted <> ''",
-                released.refs());
-        return databases
-                .read(
-                        brand,
-                        session -> reports.list(session, row -> ItemRanges.parse(row.getString(1), row.getString(2))))
-                .stream()
+
+        return databases.readOnly(brand, () -> printOrderListRepository.unacceptedWaste(released)).stream()
                 .flatMap(wasted -> wasted.and(released).stretches().stream().limit(1))
                 .map(first -> new Refusal(first.ref() + "/" + first.span().first(), "print.wasted-not-released"))
                 .toList();

@@ -87,7 +87,7 @@ class WritingPrintFiles implements JobHandler {
                 "application/zip",
                 indexes.length);
         book.at(order.brand(), rows -> {
-            run.passPointOfNoReturn(rows.session());
+            run.passPointOfNoReturn();
             rows.update(order.id(), "sha256 = ?, preview = ?", file.sha256(), proof.svg());
             if (rows.get(order.id()).state() == PrintOrder.PrintState.WRITING) {
                 book.publish(rows, order, PrintOrder.PrintState.READY);

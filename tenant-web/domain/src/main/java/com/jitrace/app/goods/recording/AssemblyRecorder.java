@@ -30,8 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import org.hibernate.Session;
 
 /** Writes what is built in, taken out, counted or scrapped. Its callers check permissions, bills of material and the rules for movements. */
 @ApplicationScoped
@@ -80,10 +78,7 @@ public class AssemblyRecorder {
      * @param alongside runs in the transaction that records it
      */
     public record Work(
-            AssemblySnapshot.Piece item,
-            List<AssemblySnapshot.Piece> parts,
-            List<Amount> counted,
-            Consumer<Session> alongside) {
+            AssemblySnapshot.Piece item, List<AssemblySnapshot.Piece> parts, List<Amount> counted, Runnable alongside) {
         /** The parts with codes, as entries name them. */
         public List<BatchItems> items() {
             Map<String, TreeSet<Integer>> indices = new TreeMap<>();
@@ -120,8 +115,7 @@ public class AssemblyRecorder {
      *
      * @param item the share that names the item
      */
-    public Recorded build(
-            Session session, SignedIn who, Act act, Optional<PlaceInput> where, BrandShare item, Work work) {
+    public Recorded build(SignedIn who, Act act, Optional<PlaceInput> where, BrandShare item, Work work) {
         BrandShare share = new BrandShare(
                 item.party(),
                 item.own(),
@@ -135,8 +129,8 @@ public class AssemblyRecorder {
                         .sorted(Comparator.comparing(Amount::lot))
                         .map(some -> new Building.Quantity(some.lot(), some.quantity()))
                         .toList());
-        return recording.write(session, who, recording.now(act, where), List.of(share), (one, details) -> {
-            work.alongside().accept(session);
+        return recording.write(who, recording.now(act, where), List.of(share), (one, details) -> {
+            work.alongside().run();
             Statement built =
                     act == Act.ASSEMBLE ? new Assemble(name, parts, details) : new Disassemble(name, parts, details);
             return work.item().state().status().equals(ItemState.ISSUED)
@@ -145,9 +139,8 @@ public class AssemblyRecorder {
         });
     }
 
-    public Recorded scrap(Session session, SignedIn who, Optional<PlaceInput> where, List<BrandShare> items) {
+    public Recorded scrap(SignedIn who, Optional<PlaceInput> where, List<BrandShare> items) {
         return recording.write(
-                session,
                 who,
                 recording.now(Act.DESTROY, where),
                 items,
@@ -155,10 +148,8 @@ public class AssemblyRecorder {
     }
 
     /** @param lot its id on the chain */
-    public Recorded count(
-            Session session, SignedIn who, Optional<PlaceInput> where, BrandShare pieces, String lot, Flow flow) {
+    public Recorded count(SignedIn who, Optional<PlaceInput> where, BrandShare pieces, String lot, Flow flow) {
         return recording.write(
-                session,
                 who,
                 recording.now(Act.STOCK, where),
                 List.of(pieces),
@@ -167,12 +158,13 @@ public class AssemblyRecorder {
 
     /** The same for a lot of the share's one product, by its printed label; a label that is not known yet opens a new lot. */
     public Recorded countLabelled(
-            Session session, SignedIn who, Optional<PlaceInput> where, BrandShare pieces, String label, Flow flow) {
-        return recording.write(session, who, recording.now(Act.STOCK, where), List.of(pieces), (share, details) -> {
-            LotRepository.Named named = lotRepository.named(session, share.products().iterator().next(), label);
+            SignedIn who, Optional<PlaceInput> where, BrandShare pieces, String label, Flow flow) {
+        return recording.write(who, recording.now(Act.STOCK, where), List.of(pieces), (share, details) -> {
+            LotRepository.Named named =
+                    lotRepository.named(share.products().iterator().next(), label);
             List<Statement> all = new ArrayList<>();
             named.opening().ifPresent(all::add);
-            lotRepository.addDays(session, named.id(), new LotDays(Optional.empty(), flow.lastDay(), Optional.empty()));
+            lotRepository.addDays(named.id(), new LotDays(Optional.empty(), flow.lastDay(), Optional.empty()));
             all.add(stock(named.id(), flow, details));
             return all;
         });

@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Chooses the authorisation under which a partner acts, and says why none fits. */
 @ApplicationScoped
@@ -42,24 +41,23 @@ public class AuthorisationChoice {
     }
 
     /** The authorisation that fits best; empty when the party never had one. */
-    Optional<CertifiedAuthorisation> best(Session session, Act act, Optional<PlaceInput> where, BrandShare share) {
+    Optional<CertifiedAuthorisation> best(Act act, Optional<PlaceInput> where, BrandShare share) {
         RequiredScope scope = new RequiredScope(act, share.products(), where, clock.millis());
         String party = share.party().id();
-        return cache.ifPresent(session, ALL, List.of())
+        return cache.ifPresent(ALL, List.of())
                 .flatMap(all -> authorisation(all, party, scope))
                 .filter(cached -> fit(cached, scope) == MISFITS.size())
-                .or(() -> authorisation(readModelQueries.authorisations(session), party, scope));
+                .or(() -> authorisation(readModelQueries.authorisations(), party, scope));
     }
 
     /** Why the validators would refuse this act; empty when this organisation knows no reason. */
-    public Optional<Refusal> refusal(Session session, Act act, Optional<PlaceInput> where, BrandShare share) {
-        return share.own() ? Optional.empty() : refusal(session, act, where, share.party(), share.products());
+    public Optional<Refusal> refusal(Act act, Optional<PlaceInput> where, BrandShare share) {
+        return share.own() ? Optional.empty() : refusal(act, where, share.party(), share.products());
     }
 
-    Optional<Refusal> refusal(
-            Session session, Act act, Optional<PlaceInput> where, Party partner, Set<String> products) {
+    Optional<Refusal> refusal(Act act, Optional<PlaceInput> where, Party partner, Set<String> products) {
         return refusal(
-                cache.get(session, ALL, List.of(), () -> List.copyOf(readModelQueries.authorisations(session))),
+                cache.get(ALL, List.of(), () -> List.copyOf(readModelQueries.authorisations())),
                 partner.id(),
                 new RequiredScope(act, products, where, clock.millis()));
     }

@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Commissions parts of one product, each with the commitment of its record; the calling use case decides about the records. */
 @ApplicationScoped
@@ -87,17 +86,16 @@ public class Commissioning {
     }
 
     /** Present if the party may commission, but not at this place: the chain would refuse each entry. */
-    public Optional<UncoveredRegion> uncovered(Session session, Role role, Optional<PlaceInput> where) {
+    public Optional<UncoveredRegion> uncovered(Role role, Optional<PlaceInput> where) {
         return role.own()
                 ? Optional.empty()
                 : authorisations
-                        .refusal(session, Act.COMMISSION, where, role.party(), Set.of(role.product()))
+                        .refusal(Act.COMMISSION, where, role.party(), Set.of(role.product()))
                         .flatMap(Refusal::region);
     }
 
     /** Adds one entry for each piece, at most {@link #ENTRIES_MAX}, as one row of the outbox; empty when the party never had an authorisation. */
-    public Optional<Long> commission(
-            Session session, SignedIn who, Role role, List<Piece> pieces, Optional<PlaceInput> where) {
+    public Optional<Long> commission(SignedIn who, Role role, List<Piece> pieces, Optional<PlaceInput> where) {
         List<BatchItems> items = pieces.stream().map(Commissioning::items).toList();
         BrandShare share = new BrandShare(
                 role.party(),
@@ -105,12 +103,11 @@ public class Commissioning {
                 new Goods.Loose(items.subList(0, 1)),
                 Set.of(role.product()),
                 pieces.stream().mapToInt(Piece::count).sum());
-        Optional<Details> details = detailsFactory.of(session, recording.now(Act.COMMISSION, where), share);
+        Optional<Details> details = detailsFactory.of(recording.now(Act.COMMISSION, where), share);
         if (details.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(outbox.add(
-                session,
                 who.organisation(),
                 role.party().id(),
                 Act.COMMISSION.written(),

@@ -4,6 +4,7 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -17,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Builds the details of a statement: its time, its place with the commitment to the city, and the authorisation that fits best. */
 @ApplicationScoped
@@ -25,35 +25,35 @@ class DetailsFactory {
 
     private final AuthorisationChoice authorisations;
     private final Commitments commitments;
+    private final OpeningRepository openingRepository;
 
     @Inject
-    DetailsFactory(AuthorisationChoice authorisations, Commitments commitments) {
+    DetailsFactory(AuthorisationChoice authorisations, Commitments commitments, OpeningRepository openingRepository) {
         this.authorisations = authorisations;
         this.commitments = commitments;
+        this.openingRepository = openingRepository;
     }
 
     /** The details of every statement about this share; empty when the party never had an authorisation. */
-    Optional<Details> of(Session session, Recording.Event event, BrandShare share) {
-        Series series = series(session);
+    Optional<Details> of(Recording.Event event, BrandShare share) {
+        Series series = series();
         Optional<Details> details = series.of(event, share);
-        Opening.insertMissing(session, series.openings());
+        openingRepository.insertMissing(series.openings());
         return details;
     }
 
-    Series series(Session session) {
-        return new Series(session);
+    Series series() {
+        return new Series();
     }
 
     /** Makes the details of many statements with few queries. */
     final class Series {
-        private final Session session;
+
         private final List<Opening> openings = new ArrayList<>();
         private final Map<List<Object>, Details> byEventAndParty = new HashMap<>();
         private final Map<List<Object>, Optional<CertifiedAuthorisation>> chosen = new HashMap<>();
 
-        private Series(Session session) {
-            this.session = session;
-        }
+        private Series() {}
 
         Optional<Details> of(Recording.Event event, BrandShare share) {
             Details details =
@@ -66,7 +66,7 @@ class DetailsFactory {
                                             event.where(),
                                             share.party().id(),
                                             share.products()),
-                                    first -> authorisations.best(session, event.act(), event.where(), share))
+                                    first -> authorisations.best(event.act(), event.where(), share))
                             .map(authorisation -> under(authorisation, details, event));
         }
 

@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.recording;
 
 import java.util.Collection;
-import org.hibernate.Session;
 
 /**
  * Tells which products may come in only at a receiving gate. The package of the gates implements it, so that recording movements does not depend on
@@ -12,5 +11,5 @@ public interface GatedParts {
     String ONLY_AT_GATE = "receiving.only-at-gate";
 
     /** Whether one of these products has a receiving gate; in the caller's transaction. */
-    boolean any(Session session, Collection<String> products);
+    boolean any(Collection<String> products);
 }

@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -20,12 +19,15 @@ public class LastPlaces {
     private final CurrentUser user;
 
     private final SiteQueries siteQueries;
+    private final LastPlaceRepository lastPlaceRepository;
 
     @Inject
-    LastPlaces(Databases databases, CurrentUser user, SiteQueries siteQueries) {
+    LastPlaces(
+            Databases databases, CurrentUser user, SiteQueries siteQueries, LastPlaceRepository lastPlaceRepository) {
         this.siteQueries = siteQueries;
         this.databases = databases;
         this.user = user;
+        this.lastPlaceRepository = lastPlaceRepository;
     }
 
     /** The place of the site at which the person works. */
@@ -64,24 +66,14 @@ public class LastPlaces {
 
     private Optional<PlaceInput> kept() {
         SignedIn who = user.required();
-        return databases
-                .of(
-                        who.organisation(),
-                        session -> Sql.of("SELECT region, city FROM last_place WHERE account_id = ?", who.accountId())
-                                .list(session, row -> new PlaceInput(row.getString(1), row.getString(2))))
-                .stream()
+        return databases.inTransaction(who.organisation(), () -> lastPlaceRepository.find(who.accountId())).stream()
                 .findFirst();
     }
 
     public void keep(PlaceInput place) {
         SignedIn who = user.required();
-        databases.of(who.organisation(), session -> {
-            Sql.of(
-                            "REPLACE INTO last_place (account_id, region, city) VALUES (?, ?, ?)",
-                            who.accountId(),
-                            place.region(),
-                            place.city())
-                    .execute(session);
+        databases.inTransaction(who.organisation(), () -> {
+            lastPlaceRepository.store(who.accountId(), place.region(), place.city());
             return true;
         });
     }

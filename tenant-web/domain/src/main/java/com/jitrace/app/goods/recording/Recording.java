@@ -7,7 +7,7 @@ import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Writes events into the outbox, under the authorisation that fits best. The rules for movements have checked them before; the validators decide. */
 @ApplicationScoped
@@ -62,14 +61,22 @@ public class Recording {
     private final GatedParts gated;
     private final Clock clock;
     private final DetailsFactory detailsFactory;
+    private final OpeningRepository openingRepository;
 
     @Inject
-    Recording(Outbox outbox, ExpectedGoodsReader reader, GatedParts gated, Clock clock, DetailsFactory detailsFactory) {
+    Recording(
+            Outbox outbox,
+            ExpectedGoodsReader reader,
+            GatedParts gated,
+            Clock clock,
+            DetailsFactory detailsFactory,
+            OpeningRepository openingRepository) {
         this.outbox = outbox;
         this.reader = reader;
         this.gated = gated;
         this.clock = clock;
         this.detailsFactory = detailsFactory;
+        this.openingRepository = openingRepository;
     }
 
     public Event now(Act act, Optional<PlaceInput> where) {
@@ -81,15 +88,13 @@ public class Recording {
      * organisation, or when the goods may come in only at a receiving gate. When all items of a case or pallet are named, it is shipped and received
      * as a whole.
      */
-    public Recorded write(
-            Session session, SignedIn who, Event event, List<BrandShare> shares, StatementFactory factory) {
-        if (isForGate(session, event.act(), shares)) {
+    public Recorded write(SignedIn who, Event event, List<BrandShare> shares, StatementFactory factory) {
+        if (isForGate(event.act(), shares)) {
             return new Recorded.NotRecorded(List.of(new Refusal("", GatedParts.ONLY_AT_GATE)));
         }
-        Entries entries = begin(session, event.act().written());
+        Entries entries = begin(event.act().written());
         if (event.act() == Act.SHIP || event.act() == Act.RECEIVE) {
             ExpectedGoods goods = reader.read(
-                    session,
                     new ExpectedGoodsReader.Wanted(BrandShare.itemsOf(shares), BrandShare.unitsOf(shares), true));
             new WholeUnits(goods, event.act(), shares)
                     .divide(shares)
@@ -106,22 +111,19 @@ public class Recording {
     }
 
     /** @param subject the kind of decision, as users see it in the outbox */
-    public Entries begin(Session session, String subject) {
-        return new Entries(session, subject);
+    public Entries begin(String subject) {
+        return new Entries(subject);
     }
 
     /** Sends the few entries of each of these users as a decision of its own, with two statements for all. The results have the same order. */
-    public List<Recorded.Waiting> sendAll(Session session, List<Map.Entry<SignedIn, Entries>> all) {
+    public List<Recorded.Waiting> sendAll(List<Map.Entry<SignedIn, Entries>> all) {
         List<List<Outbox.Decision>> decisions =
                 all.stream().map(one -> one.getValue().decisions(one.getKey())).toList();
-        Opening.insertMissing(
-                session,
-                all.stream()
-                        .flatMap(one -> one.getValue().details.openings().stream())
-                        .toList());
-        Iterator<Long> ids = outbox.addAll(
-                        session, decisions.stream().flatMap(List::stream).toList())
-                .iterator();
+        openingRepository.insertMissing(all.stream()
+                .flatMap(one -> one.getValue().details.openings().stream())
+                .toList());
+        Iterator<Long> ids =
+                outbox.addAll(decisions.stream().flatMap(List::stream).toList()).iterator();
         List<Recorded.Waiting> results = new ArrayList<>();
         for (List<Outbox.Decision> ofOne : decisions) {
             List<Long> rows = Stream.generate(ids::next).limit(ofOne.size()).toList();
@@ -132,17 +134,17 @@ public class Recording {
 
     /** Collects statements that are written to the outbox together. */
     public final class Entries {
-        private final Session session;
+
         private final String subject;
         private final DetailsFactory.Series details;
         private final Map<String, Portions> byParty = new LinkedHashMap<>();
         private boolean neverAuthorised;
         private int items;
 
-        private Entries(Session session, String subject) {
-            this.session = session;
+        private Entries(String subject) {
+
             this.subject = subject;
-            this.details = detailsFactory.series(session);
+            this.details = detailsFactory.series();
         }
 
         /** @param pallet see {@link #palletLeft} */
@@ -168,10 +170,10 @@ public class Recording {
             if (neverAuthorised) {
                 return new Recorded.NotRecorded(List.of(new Refusal("", AuthorisationChoice.NEVER_AUTHORISED)));
             }
-            Opening.insertMissing(session, details.openings());
+            openingRepository.insertMissing(details.openings());
             List<Long> rows = new ArrayList<>();
             for (Outbox.Decision one : decisions(who)) {
-                rows.add(outbox.add(session, who.organisation(), one.partyId(), subject, who, one.statements()));
+                rows.add(outbox.add(who.organisation(), one.partyId(), subject, who, one.statements()));
             }
             return new Recorded.Waiting(rows, items);
         }
@@ -189,12 +191,10 @@ public class Recording {
     }
 
     /** Products with a receiving gate may be received only there. */
-    public boolean isForGate(Session session, Act act, List<BrandShare> shares) {
+    public boolean isForGate(Act act, List<BrandShare> shares) {
         return act == Act.RECEIVE
-                && gated.any(
-                        session,
-                        shares.stream()
-                                .flatMap(share -> share.products().stream())
-                                .collect(Collectors.toSet()));
+                && gated.any(shares.stream()
+                        .flatMap(share -> share.products().stream())
+                        .collect(Collectors.toSet()));
     }
 }

@@ -52,7 +52,7 @@ class UnitContents {
 
     /** The contents of units by the id or SSCC that was given; unknown ones are left out. */
     Map<String, Content> of(OrganisationId self, Collection<String> named) {
-        Map<String, String> ids = databases.read(self, session -> unitLabelRepository.units(session, named));
+        Map<String, String> ids = databases.readOnly(self, () -> unitLabelRepository.units(named));
         Map<String, Content> contents = new LinkedHashMap<>();
         if (!ids.isEmpty()) {
             ExpectedGoods goods = read(self, ids.values());
@@ -83,7 +83,6 @@ class UnitContents {
     }
 
     private ExpectedGoods read(OrganisationId self, Collection<String> units) {
-        return databases.read(
-                self, session -> reader.read(session, new ExpectedGoodsReader.Wanted(List.of(), units, false)));
+        return databases.readOnly(self, () -> reader.read(new ExpectedGoodsReader.Wanted(List.of(), units, false)));
     }
 }

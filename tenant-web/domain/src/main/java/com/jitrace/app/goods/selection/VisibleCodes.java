@@ -36,7 +36,11 @@ public class VisibleCodes {
     private final Databases databases;
 
     @Inject
-    VisibleCodes(CodeLookup codeLookup, Organisations organisations, UnitLabelRepository unitLabelRepository, Databases databases) {
+    VisibleCodes(
+            CodeLookup codeLookup,
+            Organisations organisations,
+            UnitLabelRepository unitLabelRepository,
+            Databases databases) {
         this.databases = databases;
         this.unitLabelRepository = unitLabelRepository;
         this.codeLookup = codeLookup;
@@ -77,7 +81,7 @@ public class VisibleCodes {
             }
         }
         if (!others.isEmpty()) {
-            plain.putAll(databases.read(self, session -> unitLabelRepository.units(session, others)));
+            plain.putAll(databases.readOnly(self, () -> unitLabelRepository.units(others)));
         }
         return plain;
     }

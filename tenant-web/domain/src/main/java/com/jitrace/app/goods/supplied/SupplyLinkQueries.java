@@ -4,6 +4,8 @@ import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.ItemName;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
@@ -11,9 +13,17 @@ import java.util.Optional;
 import org.hibernate.Session;
 
 /** The pairings of a brand's items, in the caller's session on its database. A party is the sender's at the customer. */
-public record SupplyLinkQueries(Session session) {
+@Dependent
+public class SupplyLinkQueries {
     public static final List<String> TABLES = List.of("supply_link");
     public static final QueryCache.Query<Boolean> ANY = new QueryCache.Query<>("supply_link");
+
+    private final Session session;
+
+    @Inject
+    SupplyLinkQueries(Session session) {
+        this.session = session;
+    }
 
     /** A condition: some of this batch was ever supplied. */
     public static Sql anyOf(String ref) {

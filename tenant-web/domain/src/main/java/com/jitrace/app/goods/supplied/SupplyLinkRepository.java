@@ -27,7 +27,8 @@ public class SupplyLinkRepository {
         return Sql.of("SELECT DISTINCT ref FROM supply_link WHERE party = ? AND voided_at = 0", party)
                 .texts(session)
                 .stream()
-                .filter(ref -> readModelQueries.batch(session, ref)
+                .filter(ref -> readModelQueries
+                        .batch(ref)
                         .filter(batch -> batch.productId().equals(productId))
                         .isPresent())
                 .toList();

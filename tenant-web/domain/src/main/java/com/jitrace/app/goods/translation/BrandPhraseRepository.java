@@ -1,6 +1,10 @@
 package com.jitrace.app.goods.translation;
 
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -14,6 +18,7 @@ import org.hibernate.Session;
 /** Finds translations by the exact wording of their originals, so that a changed text never shows an outdated one. */
 @ApplicationScoped
 public class BrandPhraseRepository {
+
     public static final List<String> EXPORTED_TABLES = List.of("brand_phrase");
 
     private static final QueryCache.Query<PhraseBook> BOOK =
@@ -21,19 +26,21 @@ public class BrandPhraseRepository {
 
     private final Databases databases;
     private final QueryCache cache;
+    private final Session session;
 
     @Inject
-    BrandPhraseRepository(Databases databases, QueryCache cache) {
+    BrandPhraseRepository(Databases databases, QueryCache cache, Session session) {
         this.databases = databases;
         this.cache = cache;
+        this.session = session;
     }
 
     /** Call it outside transactions. */
     public PhraseBook of(OrganisationId brand, List<String> originals) {
-        return databases.read(brand, session -> cache.get(session, BOOK, originals, () -> read(session, originals)));
+        return databases.readOnly(brand, () -> cache.get(BOOK, originals, () -> read(originals)));
     }
 
-    public static PhraseBook read(Session session, List<String> originals) {
+    public PhraseBook read(List<String> originals) {
         return new PhraseBook(Sql.of(
                         "SELECT * FROM brand_phrase WHERE original_hash IN (?)",
                         originals.stream().distinct().map(BrandPhrase::hashOf).toList())
@@ -45,7 +52,7 @@ public class BrandPhraseRepository {
     }
 
     /** @param phrases without faults, and each with a translation */
-    public static void store(Session session, List<BrandPhrase> phrases) {
+    public void store(List<BrandPhrase> phrases) {
         Sql.insert(
                 session,
                 "INSERT INTO brand_phrase (original_hash, language, original, translation)",
@@ -54,5 +61,32 @@ public class BrandPhraseRepository {
                                 BrandPhrase.hashOf(one.original()), one.language(), one.original(), one.translation()))
                         .toList(),
                 " ON DUPLICATE KEY UPDATE translation = VALUES(translation)");
+    }
+
+    ListRows<BrandPhrase> page(ListQuery query) {
+        SqlList list = new SqlList(
+                        "original_hash, language",
+                        Sql.of("brand_phrase WHERE ?", SqlList.containing(query.text(), "original, translation")),
+                        "LEFT(original, 100), original_hash, language")
+                .sortable("original", "LEFT(original, 100)")
+                .sortable("language", "language")
+                .sortable("translation", "LEFT(translation, 100)");
+        return list.read(session, query, rest -> Sql.of("SELECT * FROM ?", rest).list(session, BrandPhrase.class));
+    }
+
+    List<BrandPhrase> list(int offset) {
+        return Sql.of(
+                        "SELECT * FROM brand_phrase ORDER BY LEFT(original, 100), original_hash, language LIMIT ? OFFSET ?",
+                        ListPage.ROWS_MAX,
+                        offset)
+                .list(session, BrandPhrase.class);
+    }
+
+    void delete(String id) {
+        Sql.of(
+                        "DELETE FROM brand_phrase WHERE original_hash = LEFT(?, 64) AND language = SUBSTRING(?, 65)",
+                        Sql.ascii(id),
+                        Sql.ascii(id))
+                .execute(session);
     }
 }

@@ -4,9 +4,6 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
-import com.jitrace.app.organisation.tenancy.ListPage;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,31 +15,22 @@ import java.util.List;
 @Allowed(Role.BRAND_ADMIN)
 public class TranslatingPhrases {
     private final UnitOfWork unitOfWork;
+    private final BrandPhraseRepository brandPhraseRepository;
 
     @Inject
-    TranslatingPhrases(UnitOfWork unitOfWork) {
+    TranslatingPhrases(UnitOfWork unitOfWork, BrandPhraseRepository brandPhraseRepository) {
         this.unitOfWork = unitOfWork;
+        this.brandPhraseRepository = brandPhraseRepository;
     }
 
     public ListRows<BrandPhrase> page(ListQuery query) {
-        SqlList list = new SqlList(
-                        "original_hash, language",
-                        Sql.of("brand_phrase WHERE ?", SqlList.containing(query.text(), "original, translation")),
-                        "LEFT(original, 100), original_hash, language")
-                .sortable("original", "LEFT(original, 100)")
-                .sortable("language", "language")
-                .sortable("translation", "LEFT(translation, 100)");
-        return unitOfWork.inOwnDatabase(session -> list.read(
-                session, query, rest -> Sql.of("SELECT * FROM ?", rest).list(session, BrandPhrase.class)));
+
+        return unitOfWork.inTransaction(() -> brandPhraseRepository.page(query));
     }
 
     /** One page of them, by their originals. */
     public List<BrandPhrase> from(int offset) {
-        return unitOfWork.inOwnDatabase(session -> Sql.of(
-                        "SELECT * FROM brand_phrase ORDER BY LEFT(original, 100), original_hash, language LIMIT ? OFFSET ?",
-                        ListPage.ROWS_MAX,
-                        offset)
-                .list(session, BrandPhrase.class));
+        return unitOfWork.inTransaction(() -> brandPhraseRepository.list(offset));
     }
 
     /** Returns why nothing was stored. */
@@ -53,19 +41,15 @@ public class TranslatingPhrases {
             remove(phrase.id());
             return List.of();
         }
-        return unitOfWork.inOwnDatabase(session -> {
-            BrandPhraseRepository.store(session, List.of(phrase));
+        return unitOfWork.inTransaction(() -> {
+            brandPhraseRepository.store(List.of(phrase));
             return List.of();
         });
     }
 
     public void remove(String id) {
-        unitOfWork.inOwnDatabase(session -> {
-            Sql.of(
-                            "DELETE FROM brand_phrase WHERE original_hash = LEFT(?, 64) AND language = SUBSTRING(?, 65)",
-                            Sql.ascii(id),
-                            Sql.ascii(id))
-                    .execute(session);
+        unitOfWork.inTransaction(() -> {
+            brandPhraseRepository.delete(id);
             return true;
         });
     }

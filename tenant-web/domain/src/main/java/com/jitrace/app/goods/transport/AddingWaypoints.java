@@ -30,14 +30,20 @@ public class AddingWaypoints {
     private final VisibleTransportQueries visibleTransportQueries;
     private final ArrangingTransports arranging;
     private final WaypointWriter writer;
+    private final TransportRepository transportRepository;
 
     @Inject
     AddingWaypoints(
-            UnitOfWork unitOfWork, VisibleTransportQueries visibleTransportQueries, ArrangingTransports arranging, WaypointWriter writer) {
+            UnitOfWork unitOfWork,
+            VisibleTransportQueries visibleTransportQueries,
+            ArrangingTransports arranging,
+            WaypointWriter writer,
+            TransportRepository transportRepository) {
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
         this.arranging = arranging;
         this.writer = writer;
+        this.transportRepository = transportRepository;
     }
 
     /** Empty when this organisation has no such transport. */
@@ -68,8 +74,8 @@ public class AddingWaypoints {
             VisibleTransport found, List<ReportedPosition> positions, Waypoint.WaypointSource source) {
         return unitOfWork.inDatabaseOf(
                 found.brand(),
-                session -> new TransportRepository(session)
+                () -> transportRepository
                         .lock(found.transport().id())
-                        .map(transport -> writer.write(session, transport, positions, source, found.party())));
+                        .map(transport -> writer.write(transport, positions, source, found.party())));
     }
 }

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.entry.Note;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.Outcome;
@@ -26,22 +27,36 @@ class AnchoringWaypoints implements Chore {
     private static final int LEGS_PER_RUN_MAX = 8 * LEGS_PER_NOTE_MAX;
     private static final int NOTES_PER_RUN_MAX = 100;
 
-    private record OpenNote(String hash, long outboxId) {}
-
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final ChainRules rules;
     private final Outbox outbox;
     private final ChainGateway chain;
+    private final Session session;
+    private final TransportLegRepository transportLegRepository;
+    private final TransportRepository transportRepository;
+    private final OutboxRepository outboxRepository;
 
     @Inject
     AnchoringWaypoints(
-            UnitOfWork unitOfWork, Organisations organisations, ChainRules rules, Outbox outbox, ChainGateway chain) {
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            ChainRules rules,
+            Outbox outbox,
+            ChainGateway chain,
+            Session session,
+            TransportLegRepository transportLegRepository,
+            TransportRepository transportRepository,
+            OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.rules = rules;
         this.outbox = outbox;
         this.chain = chain;
+        this.session = session;
+        this.transportLegRepository = transportLegRepository;
+        this.transportRepository = transportRepository;
+        this.outboxRepository = outboxRepository;
     }
 
     static long nextTime(long now) {
@@ -50,36 +65,26 @@ class AnchoringWaypoints implements Chore {
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        Sql first = Sql.of(
-                "SELECT LEAST((SELECT COALESCE(MIN(seal_due), ?) FROM transport WHERE seal_due > 0),"
-                        + " (SELECT COALESCE(MIN(due_at), ?) FROM transport_note WHERE leaf_index = 0))",
-                NEVER,
-                NEVER);
-        return (session, look) -> rules.haveNotes() ? first.number(session) : NEVER;
+
+        return look -> rules.haveNotes() ? transportRepository.nextDueAt() : NEVER;
     }
 
     @Override
     public void run(OrganisationId brand) {
         long now = unitOfWork.now();
-        List<String> due = unitOfWork.readDatabaseOf(
-                brand,
-                Sql.of("SELECT id FROM transport WHERE seal_due BETWEEN 1 AND ? LIMIT ?", now, LEGS_PER_RUN_MAX)
-                        ::texts);
+        List<String> due =
+                unitOfWork.readDatabaseOf(brand, () -> transportRepository.dueForSealing(now, LEGS_PER_RUN_MAX));
         for (int from = 0; from < due.size(); from += LEGS_PER_NOTE_MAX) {
             List<String> some = due.subList(from, Math.min(due.size(), from + LEGS_PER_NOTE_MAX));
-            unitOfWork.inDatabaseOf(brand, session -> {
-                new TransportLegRepository(session).seal(some, unitOfWork::newId, now);
+            unitOfWork.inDatabaseOf(brand, () -> {
+                transportLegRepository.seal(some, unitOfWork::newId, now);
                 return true;
             });
         }
         String party = organisations.brandParty(brand);
-        unitOfWork.inDatabaseOf(brand, session -> {
-            for (OpenNote note : Sql.of(
-                            "SELECT hash, outbox_id FROM transport_note WHERE leaf_index = 0 AND due_at <= ? LIMIT ? FOR UPDATE",
-                            now,
-                            NOTES_PER_RUN_MAX)
-                    .list(session, OpenNote.class)) {
-                advance(session, brand, party, note)
+        unitOfWork.inDatabaseOf(brand, () -> {
+            for (TransportLegRepository.OpenNote note : transportLegRepository.lockDueNotes(now, NOTES_PER_RUN_MAX)) {
+                advance(brand, party, note)
                         .ifPresent(change -> Sql.of("UPDATE transport_note SET ? WHERE hash = ?", change, note.hash())
                                 .execute(session));
             }
@@ -88,14 +93,14 @@ class AnchoringWaypoints implements Chore {
     }
 
     /** The change of its row; empty while the chain has not decided. */
-    private Optional<Sql> advance(Session session, OrganisationId brand, String party, OpenNote note) {
+    private Optional<Sql> advance(OrganisationId brand, String party, TransportLegRepository.OpenNote note) {
         if (note.outboxId() == 0) {
-            return Optional.of(Sql.of("outbox_id = ?", outbox.addAgain(session, brand, party, new Note(note.hash()))));
-        } else if (outbox.refused(session, note.outboxId()).isPresent()) {
+            return Optional.of(Sql.of("outbox_id = ?", outbox.addAgain(brand, party, new Note(note.hash()))));
+        } else if (outboxRepository.refused(note.outboxId()).isPresent()) {
             return Optional.of(Sql.of("outbox_id = 0, due_at = ?", unitOfWork.now() + AFTER_REFUSAL.toMillis()));
         }
         // entries follow their batch's own leaf
-        return outbox.certified(session, note.outboxId())
+        return outbox.certified(note.outboxId())
                 .flatMap(sent -> chain.outcome(sent.batchId()) instanceof Outcome.Final batch
                         ? Optional.of(Sql.of("leaf_index = ?", batch.firstIndex() + 1 + sent.firstEntry()))
                         : Optional.empty());

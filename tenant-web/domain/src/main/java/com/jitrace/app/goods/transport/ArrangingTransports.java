@@ -33,6 +33,7 @@ public class ArrangingTransports {
     private final Partners partners;
     private final Events events;
     private final SecurityLog log;
+    private final TransportRepository transportRepository;
 
     @Inject
     ArrangingTransports(
@@ -41,13 +42,15 @@ public class ArrangingTransports {
             OpenShipments shipments,
             Partners partners,
             Events events,
-            SecurityLog log) {
+            SecurityLog log,
+            TransportRepository transportRepository) {
         this.log = log;
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
         this.shipments = shipments;
         this.partners = partners;
         this.events = events;
+        this.transportRepository = transportRepository;
     }
 
     /** Newest first. */
@@ -86,20 +89,19 @@ public class ArrangingTransports {
         String id = unitOfWork.newId();
         OrganisationId brand = together.getFirst().brand();
         visibleTransportQueries.announce(id, brand, forwarding.partner());
-        return unitOfWork.inDatabaseOf(brand, session -> {
-            TransportRepository rows = new TransportRepository(session);
-            if (!rows.insert(id, together, opener.id(), lastLeaf, unitOfWork.now())) {
+        return unitOfWork.inDatabaseOf(brand, () -> {
+            if (!transportRepository.insert(id, together, opener.id(), lastLeaf, unitOfWork.now())) {
                 return Optional.empty();
             }
-            rows.setForwarding(id, forwarding);
+            transportRepository.setForwarding(id, forwarding);
             // of a new transport, only the higher speed is logged
             changes(
                             id,
                             new Forwarding(forwarding.partner(), forwarding.name(), forwarding.trackingNumber(), false),
                             forwarding)
-                    .forEach(change -> log.recordAtBrand(
-                            session, brand, unitOfWork.user(), SecurityEvent.Kind.TRANSPORT_CHANGED, change));
-            events.publish(session, new TransportChanged(id, 0));
+                    .forEach(change ->
+                            log.recordAtBrand(brand, unitOfWork.user(), SecurityEvent.Kind.TRANSPORT_CHANGED, change));
+            events.publish(new TransportChanged(id, 0));
             return Optional.of(id);
         });
     }
@@ -116,15 +118,14 @@ public class ArrangingTransports {
         String id = found.transport().id();
         requireRight(found, found.transport(), wanted);
         visibleTransportQueries.announce(id, found.brand(), wanted.partner());
-        return unitOfWork.inDatabaseOf(found.brand(), session -> {
-            TransportRepository rows = new TransportRepository(session);
-            Transport before = rows.lock(id).orElseThrow();
+        return unitOfWork.inDatabaseOf(found.brand(), () -> {
+            Transport before = transportRepository.lock(id).orElseThrow();
             // the opener may have changed it meanwhile
             requireRight(found, before, wanted);
-            rows.setForwarding(id, wanted);
+            transportRepository.setForwarding(id, wanted);
             changes(id, before.forwarding(), wanted)
                     .forEach(change -> log.recordAtBrand(
-                            session, found.brand(), unitOfWork.user(), SecurityEvent.Kind.TRANSPORT_CHANGED, change));
+                            found.brand(), unitOfWork.user(), SecurityEvent.Kind.TRANSPORT_CHANGED, change));
             return new ListOutcome.Stored(List.of(id), 0, 1, List.of());
         });
     }
@@ -162,12 +163,10 @@ public class ArrangingTransports {
         if (visible.filter(found -> !found.ownsWatch()).isPresent()) {
             throw new NotAllowed("only its opener or brand ends a transport");
         }
-        return visible.map(found -> unitOfWork.inDatabaseOf(found.brand(), session -> {
-                    TransportRepository rows = new TransportRepository(session);
-                    if (rows.lock(id).orElseThrow().endsAt() > unitOfWork.now()) {
-                        rows.end(id, unitOfWork.now());
-                        log.recordAtBrand(
-                                session, found.brand(), unitOfWork.user(), SecurityEvent.Kind.TRANSPORT_ENDED, id);
+        return visible.map(found -> unitOfWork.inDatabaseOf(found.brand(), () -> {
+                    if (transportRepository.lock(id).orElseThrow().endsAt() > unitOfWork.now()) {
+                        transportRepository.end(id, unitOfWork.now());
+                        log.recordAtBrand(found.brand(), unitOfWork.user(), SecurityEvent.Kind.TRANSPORT_ENDED, id);
                     }
                     return true;
                 }))

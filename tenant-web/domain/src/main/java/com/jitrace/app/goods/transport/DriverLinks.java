@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.partner.Partnerships;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -37,6 +36,8 @@ public class DriverLinks {
     private final WaypointWriter writer;
     private final BaseUrl base;
     private final RandomGenerator random;
+    private final TransportGoodsQueries transportGoodsQueries;
+    private final TransportRepository transportRepository;
 
     @Inject
     DriverLinks(
@@ -45,19 +46,24 @@ public class DriverLinks {
             Partnerships partnerships,
             WaypointWriter writer,
             BaseUrl base,
-            RandomGenerator random) {
+            RandomGenerator random,
+            TransportGoodsQueries transportGoodsQueries,
+            TransportRepository transportRepository) {
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
         this.partnerships = partnerships;
         this.writer = writer;
         this.base = base;
         this.random = random;
+        this.transportGoodsQueries = transportGoodsQueries;
+        this.transportRepository = transportRepository;
     }
 
     /** Replaces the transport's earlier link. Empty unless this organisation has such a transport on its way. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public Optional<DriverLink> create(String id) {
-        return visibleTransportQueries.find(id)
+        return visibleTransportQueries
+                .find(id)
                 .filter(found -> found.transport().endsAt() > unitOfWork.now())
                 .map(found -> {
                     if (wouldSilenceAnother(found)) {
@@ -66,15 +72,8 @@ public class DriverLinks {
                     Grantor maker = visibleTransportQueries.linkMaker();
                     String token = found.transport().id() + found.party() + Secrets.random(random);
                     long until = unitOfWork.now() + VALID_MAX.toMillis();
-                    return unitOfWork.inDatabaseOf(found.brand(), session -> {
-                        new TransportRepository(session)
-                                .set(
-                                        id,
-                                        "token_hash = ?, link_party = ?, link_until = ?, ?",
-                                        Secrets.sha256(token),
-                                        found.party(),
-                                        until,
-                                        maker.assignments());
+                    return unitOfWork.inDatabaseOf(found.brand(), () -> {
+                        transportGoodsQueries.setLink(id, token, found.party(), until, maker);
                         return new DriverLink(new SecretText(base.value() + "/m/#drive/" + token), until);
                     });
                 });
@@ -86,7 +85,8 @@ public class DriverLinks {
         return !found.ownsWatch()
                 && !found.asForwarder()
                 && !present.equals(found.party())
-                && visibleTransportQueries.hasLink(found.brand(), found.transport().id())
+                && visibleTransportQueries.hasLink(
+                        found.brand(), found.transport().id())
                 && partnerships.states(List.of(present)).apply(present) != PartnershipState.ENDED;
     }
 
@@ -98,25 +98,16 @@ public class DriverLinks {
         }
         String party = parts.group(2);
         long now = unitOfWork.now();
-        Sql opened = Sql.of(
-                "id = ? AND token_hash = ? AND link_until > ? AND ends_at > ? FOR UPDATE",
-                parts.group(1),
-                Secrets.sha256(token),
-                now,
-                now - Transport.LATE_POINTS_WITHIN.toMillis());
-        return visibleTransportQueries.brandOf(parts.group(1))
+
+        return visibleTransportQueries
+                .brandOf(parts.group(1))
                 .filter(brand -> partnerships.states(List.of(party)).apply(party) != PartnershipState.ENDED)
                 .filter(brand -> visibleTransportQueries.hasLink(brand, parts.group(1)))
                 .flatMap(brand -> unitOfWork.inDatabaseOf(
                         brand,
-                        session -> new TransportRepository(session)
-                                .where(opened).stream()
-                                        .findFirst()
-                                        .map(transport -> writer.write(
-                                                session,
-                                                transport,
-                                                positions,
-                                                Waypoint.WaypointSource.DRIVER,
-                                                party))));
+                        () -> transportRepository
+                                .lockByLink(parts, token, now)
+                                .map(transport ->
+                                        writer.write(transport, positions, Waypoint.WaypointSource.DRIVER, party))));
     }
 }

@@ -7,11 +7,8 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.projection.EntryCertified;
-import com.jitrace.app.sync.readmodel.ItemEventRepository;
-import com.jitrace.app.sync.readmodel.StockQueries;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -21,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * Ends a transport at its first receipt, or when none of its goods is on the way any more, and compares the receipt's region with the way. After a
@@ -37,12 +33,24 @@ class FollowingTransports implements Subscriber {
     private final Databases databases;
     private final Events events;
     private final Clock clock;
+    private final TransportRepository transportRepository;
+    private final WaypointRepository.Factory waypointRepositoryFactory;
+    private final ItemEventRepository itemEventRepository;
 
     @Inject
-    FollowingTransports(Databases databases, Events events, Clock clock) {
+    FollowingTransports(
+            Databases databases,
+            Events events,
+            Clock clock,
+            TransportRepository transportRepository,
+            WaypointRepository.Factory waypointRepositoryFactory,
+            ItemEventRepository itemEventRepository) {
         this.databases = databases;
         this.events = events;
         this.clock = clock;
+        this.transportRepository = transportRepository;
+        this.waypointRepositoryFactory = waypointRepositoryFactory;
+        this.itemEventRepository = itemEventRepository;
     }
 
     @Override
@@ -70,17 +78,7 @@ class FollowingTransports implements Subscriber {
 
     /** The open transports with items of these entries. */
     private List<String> carrying(OrganisationId organisation, List<StoredEvent> entries) {
-        return databases.read(
-                organisation,
-                Sql.of(
-                        """
-                        SELECT DISTINCT t.id FROM (?) e
-                        JOIN transport_item i ON i.ref = e.ref AND i.first_index <= e.last_index AND i.last_index >= e.first_index
-                        JOIN transport t ON t.id = i.transport_id WHERE t.ends_at > ? OR t.received_at = 0""",
-                        StockQueries.itemsOfEntries(entries.stream()
-                                .map(event -> event.as(EntryCertified.class).entry())
-                                .toList()),
-                        clock.millis())::texts);
+        return databases.readOnly(organisation, () -> transportRepository.carryingEntries(entries, clock.millis()));
     }
 
     @Override
@@ -88,50 +86,43 @@ class FollowingTransports implements Subscriber {
         List<String> touched = event.type().equals(TransportChanged.TYPE)
                 ? List.of(event.as(TransportChanged.class).transport())
                 : carrying(organisation, List.of(event));
-        touched.forEach(id -> databases.of(organisation, session -> {
-            new TransportRepository(session).lock(id).ifPresent(transport -> review(session, transport));
+        touched.forEach(id -> databases.inTransaction(organisation, () -> {
+            transportRepository.lock(id).ifPresent(transport -> review(transport));
             return true;
         }));
         return Result.DONE;
     }
 
-    private void review(Session session, Transport transport) {
-        TransportRepository rows = new TransportRepository(session);
-        Progress progress = progress(session, transport);
+    private void review(Transport transport) {
+
+        Progress progress = progress(transport);
         int receiptKm = progress.firstReceipt()
-                .map(receipt -> distanceKm(session, transport, receipt))
+                .map(receipt -> distanceKm(transport, receipt))
                 .orElse(0);
         progress.firstReceipt()
-                .ifPresent(receipt -> rows.set(
+                .ifPresent(receipt -> transportRepository.set(
                         transport.id(),
                         "received_at = ?, received_in = ?, receipt_km = ?",
                         receipt.happenedAt(),
                         receipt.region(),
                         receiptKm));
         if (!progress.anyOnTheWay() || (progress.firstReceipt().isPresent() && receiptKm == 0)) {
-            rows.end(transport.id(), clock.millis());
+            transportRepository.end(transport.id(), clock.millis());
         }
         if (receiptKm != transport.receiptKm()) {
-            events.publish(
-                    session,
-                    new TransportJudged(
-                            transport.id(),
-                            transport.points(),
-                            transport.jumpKm(),
-                            receiptKm,
-                            !transport.isImplausible()));
+            events.publish(new TransportJudged(
+                    transport.id(), transport.points(), transport.jumpKm(), receiptKm, !transport.isImplausible()));
         }
     }
 
-    private static Progress progress(Session session, Transport transport) {
-        Pieces left = TransportItems.pieces(new TransportRepository(session).items(transport.id()));
+    private Progress progress(Transport transport) {
+        Pieces left = TransportItems.pieces(transportRepository.items(transport.id()));
         List<ItemEvent> steps = left.stretches().stream()
                 .collect(Collectors.groupingBy(
                         Pieces.Stretch::ref, Collectors.mapping(Pieces.Stretch::span, Collectors.toList())))
                 .entrySet()
                 .stream()
-                .flatMap(
-                        batch -> new ItemEventRepository(session).near(batch.getKey(), batch.getValue(), Long.MAX_VALUE).stream())
+                .flatMap(batch -> itemEventRepository.near(batch.getKey(), batch.getValue(), Long.MAX_VALUE).stream())
                 .filter(step -> step.leafIndex() > transport.sinceLeaf() && ENDING_ACTS.contains(step.act()))
                 .sorted(Comparator.comparingLong(ItemEvent::leafIndex))
                 .toList();
@@ -148,12 +139,11 @@ class FollowingTransports implements Subscriber {
         return new Progress(receipt, !left.isEmpty());
     }
 
-    private static int distanceKm(Session session, Transport transport, ItemEvent receipt) {
+    private int distanceKm(Transport transport, ItemEvent receipt) {
         return ImplausibleTravel.distanceKm(
-                new WaypointRepository(session, transport.id())
-                        .thinned(transport, COMPARED_POINTS_MAX).stream()
-                                .map(Waypoint::fix)
-                                .toList(),
+                waypointRepositoryFactory.create(transport.id()).thinned(transport, COMPARED_POINTS_MAX).stream()
+                        .map(Waypoint::fix)
+                        .toList(),
                 new ImplausibleTravel.Step(receipt.region(), receipt.happenedAt()),
                 transport.speedKmhMax());
     }

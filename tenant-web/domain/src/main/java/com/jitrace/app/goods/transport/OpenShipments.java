@@ -6,11 +6,9 @@ import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
-import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -21,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Finds the shipments that a party can put into a transport: those from it and to it, and for a brand all of its goods. */
 @ApplicationScoped
@@ -31,42 +28,44 @@ class OpenShipments {
     /** @param lastLeaf no step up to this one has ended any of them */
     record Found(List<OpenShipment> shipments, long lastLeaf) {}
 
-    private record Shipped(
-            long leafIndex,
-            String entry,
-            String author,
-            String toParty,
-            long shippedAt,
-            String ref,
-            int firstIndex,
-            int lastIndex,
-            String viaUnit,
-            boolean taken) {}
-
-    private record Moving(String ref, int firstIndex, int lastIndex, String addressee) {}
-
-    private record Left(Shipped shipped, int first, int last) {}
+    private record Left(TransportRepository.Shipped shipped, int first, int last) {}
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final Projector projector;
     private final UnitLabelRepository unitLabelRepository;
+    private final DespatchRepository despatchRepository;
+    private final TransportRepository transportRepository;
+    private final PartnershipRepository partnershipRepository;
+    private final ItemEventRepository itemEventRepository;
 
     @Inject
-    OpenShipments(UnitOfWork unitOfWork, Organisations organisations, Projector projector, UnitLabelRepository unitLabelRepository) {
+    OpenShipments(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            Projector projector,
+            UnitLabelRepository unitLabelRepository,
+            DespatchRepository despatchRepository,
+            TransportRepository transportRepository,
+            PartnershipRepository partnershipRepository,
+            ItemEventRepository itemEventRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.projector = projector;
         this.unitLabelRepository = unitLabelRepository;
+        this.despatchRepository = despatchRepository;
+        this.transportRepository = transportRepository;
+        this.partnershipRepository = partnershipRepository;
+        this.itemEventRepository = itemEventRepository;
     }
 
     Found of(Party party) {
         OrganisationId brand = party.tenant();
         // the shipment can be final for its sender before the brand's read model has it
         projector.follow(brand);
-        long lastLeaf = unitOfWork.readDatabaseOf(brand, session -> new ItemEventRepository(session).lastLeaf());
+        long lastLeaf = unitOfWork.readDatabaseOf(brand, () -> itemEventRepository.lastLeaf());
         Map<List<String>, List<Left>> byRoute =
-                unitOfWork.readDatabaseOf(brand, session -> onTheWay(session, party, lastLeaf)).stream()
+                unitOfWork.readDatabaseOf(brand, () -> onTheWay(party, lastLeaf)).stream()
                         .collect(Collectors.groupingBy(left ->
                                 List.of(left.shipped().author(), left.shipped().toParty())));
         return new Found(
@@ -77,21 +76,16 @@ class OpenShipments {
     }
 
     /** An item belongs to the newest of its shipments. */
-    private List<Left> onTheWay(Session session, Party party, long lastLeaf) {
-        List<Shipped> rows = Sql.of(
-                        "SELECT s.*, EXISTS (SELECT 1 FROM transport_item i WHERE i.leaf_index = s.leaf_index) AS taken FROM (?) s"
-                                + " WHERE s.leaf_index <= ? ORDER BY s.leaf_index DESC LIMIT ?",
-                        StockQueries.shipmentsSince(unitOfWork.now() - Transport.OPEN_MAX.toMillis()),
-                        lastLeaf,
-                        RANGES_MAX)
-                .list(session, Shipped.class);
+    private List<Left> onTheWay(Party party, long lastLeaf) {
+        List<TransportRepository.Shipped> rows = transportRepository.shippedSince(
+                unitOfWork.now() - Transport.OPEN_MAX.toMillis(), lastLeaf, RANGES_MAX);
         Map<String, BitSet> moving = new HashMap<>();
-        StockQueries.runsOnTheWay(rows.stream().map(Shipped::ref).distinct().toList())
-                .list(session, Moving.class)
+        transportRepository
+                .runsOnTheWay(rows)
                 .forEach(run -> moving.computeIfAbsent(run.ref() + run.addressee(), key -> new BitSet())
                         .set(run.firstIndex(), run.lastIndex() + 1));
         List<Left> all = new ArrayList<>();
-        for (Shipped row : rows) {
+        for (TransportRepository.Shipped row : rows) {
             BitSet items = moving.getOrDefault(row.ref() + row.toParty(), new BitSet());
             boolean own = party.tenant().equals(party.organisation())
                     || List.of(row.author(), row.toParty()).contains(party.id());
@@ -108,15 +102,14 @@ class OpenShipments {
 
     /** Despatch numbers and labels are those that the party itself knows. */
     private List<OpenShipment> grouped(Party party, List<Left> route) {
-        Shipped any = route.getFirst().shipped();
+        TransportRepository.Shipped any = route.getFirst().shipped();
         String sender = name(party.tenant(), any.author());
         String receiver = name(party.tenant(), any.toParty());
-        return unitOfWork.readDatabaseOf(party.organisation(), session -> {
-            Map<String, String> numbers = new DespatchRepository(session)
-                    .numbersOf(route.stream()
-                            .map(left -> left.shipped().entry())
-                            .distinct()
-                            .toList());
+        return unitOfWork.readDatabaseOf(party.organisation(), () -> {
+            Map<String, String> numbers = despatchRepository.numbersOf(route.stream()
+                    .map(left -> left.shipped().entry())
+                    .distinct()
+                    .toList());
             Map<String, String> units = new HashMap<>(Map.of("", ""));
             Function<Left, TransportItems> items = left -> new TransportItems(
                     left.shipped().leafIndex(),
@@ -125,7 +118,7 @@ class OpenShipments {
                     left.last(),
                     units.computeIfAbsent(
                             left.shipped().viaUnit(),
-                            unit -> unitLabelRepository.sscc(session, unit).orElse("")));
+                            unit -> unitLabelRepository.sscc(unit).orElse("")));
             return route.stream()
                     .collect(Collectors.groupingBy(left -> numbers.getOrDefault(
                             left.shipped().entry(),
@@ -147,7 +140,7 @@ class OpenShipments {
 
     private String name(OrganisationId brand, String party) {
         return unitOfWork
-                .readDatabaseOf(brand, session -> new PartnershipRepository(session).name(party))
+                .readDatabaseOf(brand, () -> partnershipRepository.name(party))
                 .orElseGet(() -> organisations.find(brand).orElseThrow().name());
     }
 }

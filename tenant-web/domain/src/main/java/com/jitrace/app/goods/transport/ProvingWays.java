@@ -25,17 +25,24 @@ public class ProvingWays {
 
     private final UnitOfWork unitOfWork;
     private final VisibleTransportQueries visibleTransportQueries;
+    private final TransportLegRepository transportLegRepository;
 
     @Inject
-    ProvingWays(UnitOfWork unitOfWork, VisibleTransportQueries visibleTransportQueries) {
+    ProvingWays(
+            UnitOfWork unitOfWork,
+            VisibleTransportQueries visibleTransportQueries,
+            TransportLegRepository transportLegRepository) {
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
+        this.transportLegRepository = transportLegRepository;
     }
 
     /** Empty when there are too many. Call it outside transactions. */
     public Optional<WayProof> of(Pieces items) {
         List<VisibleTransport> found =
-                visibleTransportQueries.where(TransportRepository.carrying(items, List.of()), Integer.MAX_VALUE).stream()
+                visibleTransportQueries
+                        .where(TransportRepository.carrying(items, List.of()), Integer.MAX_VALUE)
+                        .stream()
                         .filter(one -> !one.asForwarder())
                         .toList();
         if (found.stream().mapToLong(one -> one.transport().points()).sum() > POINTS_MAX) {
@@ -45,7 +52,7 @@ public class ProvingWays {
         for (VisibleTransport one : found) {
             WayProof proof = unitOfWork.readDatabaseOf(
                     one.brand(),
-                    session -> new TransportLegRepository(session).proof(one.transport().id()));
+                    () -> transportLegRepository.proof(one.transport().id()));
             all.leaves().addAll(proof.leaves());
             all.documents().putAll(proof.documents());
         }

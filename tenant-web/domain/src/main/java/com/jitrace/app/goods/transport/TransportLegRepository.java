@@ -4,6 +4,8 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,7 +17,10 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** The documents by which waypoints are committed (docs/spec/documents.md), in the caller's transaction on the brand's database. */
-record TransportLegRepository(Session session) {
+@Dependent
+class TransportLegRepository {
+    record OpenNote(String hash, long outboxId) {}
+
     /** A list is filled up to a multiple of this, so that a dossier does not tell how many transports the brand has. */
     private static final int LIST_STEP_HASHES = 32;
 
@@ -25,6 +30,20 @@ record TransportLegRepository(Session session) {
     private record StoredLeg(int lastNumber, String hash, String head, String note, long leafIndex) {}
 
     private record NewLeg(Unsealed of, String hash, CanonicalJson head) {}
+
+    private final Session session;
+    private final TransportRepository transportRepository;
+    private final WaypointRepository.Factory waypointRepositoryFactory;
+
+    @Inject
+    TransportLegRepository(
+            Session session,
+            TransportRepository transportRepository,
+            WaypointRepository.Factory waypointRepositoryFactory) {
+        this.session = session;
+        this.transportRepository = transportRepository;
+        this.waypointRepositoryFactory = waypointRepositoryFactory;
+    }
 
     /** Puts the new points of each transport into a leg, and the legs' hashes into one list that is then due for the chain. */
     void seal(List<String> transports, Supplier<String> salts, long now) {
@@ -64,8 +83,8 @@ record TransportLegRepository(Session session) {
                                 now))
                         .toList(),
                 "");
-        legs.forEach(leg -> new TransportRepository(session)
-                .set(leg.of().id(), "sealed = points, seal_due = 0, last_leg = ?", leg.hash()));
+        legs.forEach(leg ->
+                transportRepository.set(leg.of().id(), "sealed = points, seal_due = 0, last_leg = ?", leg.hash()));
     }
 
     private NewLeg nextLeg(Unsealed transport, String salt) {
@@ -79,13 +98,12 @@ record TransportLegRepository(Session session) {
                 ? common.with("previous", transport.lastLeg())
                 : common.with(
                         "entries",
-                        new Json.Array(new TransportRepository(session)
-                                .items(transport.id()).stream()
-                                        .map(TransportItems::leafIndex)
-                                        .distinct()
-                                        .sorted()
-                                        .<Json>map(Json.Whole::new)
-                                        .toList()));
+                        new Json.Array(transportRepository.items(transport.id()).stream()
+                                .map(TransportItems::leafIndex)
+                                .distinct()
+                                .sorted()
+                                .<Json>map(Json.Whole::new)
+                                .toList()));
         return new NewLeg(
                 transport,
                 Hash.over(document(head, transport.id(), transport.sealed(), transport.points()))
@@ -96,8 +114,11 @@ record TransportLegRepository(Session session) {
     private byte[] document(CanonicalJson head, String transport, int after, int last) {
         return head.with(
                         "points",
-                        new Json.Array(new WaypointRepository(session, transport)
-                                .where("number > ? AND number <= ? ORDER BY number", after, last).stream()
+                        new Json.Array(
+                                waypointRepositoryFactory
+                                        .create(transport)
+                                        .where("number > ? AND number <= ? ORDER BY number", after, last)
+                                        .stream()
                                         .<Json>map(Waypoint::json)
                                         .toList()))
                 .canonical();
@@ -141,5 +162,13 @@ record TransportLegRepository(Session session) {
             }
         }
         return new ProvingWays.WayProof(leaves, documents);
+    }
+
+    List<OpenNote> lockDueNotes(long now, int notesPerRunMax) {
+        return Sql.of(
+                        "SELECT hash, outbox_id FROM transport_note WHERE leaf_index = 0 AND due_at <= ? LIMIT ? FOR UPDATE",
+                        now,
+                        notesPerRunMax)
+                .list(session, OpenNote.class);
     }
 }

@@ -10,10 +10,19 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
 
 /** Notifies the receiver when the way of its goods stops being plausible. */
 @ApplicationScoped
 class TransportNotifications {
+
+    private final TransportRepository transportRepository;
+
+    @Inject
+    TransportNotifications(TransportRepository transportRepository) {
+        this.transportRepository = transportRepository;
+    }
+
     @Produces
     Subscriber notifier(Notifying notifying, Databases databases, Organisations organisations) {
         return new Notifier("transport-notifications", notifying)
@@ -21,7 +30,7 @@ class TransportNotifications {
                         TransportJudged.TYPE,
                         TransportJudged.class,
                         (brand, judged) -> databases
-                                .read(brand, session -> new TransportRepository(session).find(judged.transport()))
+                                .readOnly(brand, () -> transportRepository.find(judged.transport()))
                                 .flatMap(transport -> new Addressees.InOrganisations(
                                                 organisations
                                                         .partyById(transport.receiver())

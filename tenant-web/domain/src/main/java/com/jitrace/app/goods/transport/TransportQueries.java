@@ -37,11 +37,22 @@ public class TransportQueries {
 
     private final UnitOfWork unitOfWork;
     private final VisibleTransportQueries visibleTransportQueries;
+    private final TransportLegRepository transportLegRepository;
+    private final TransportRepository transportRepository;
+    private final WaypointRepository.Factory waypointRepositoryFactory;
 
     @Inject
-    TransportQueries(UnitOfWork unitOfWork, VisibleTransportQueries visibleTransportQueries) {
+    TransportQueries(
+            UnitOfWork unitOfWork,
+            VisibleTransportQueries visibleTransportQueries,
+            TransportLegRepository transportLegRepository,
+            TransportRepository transportRepository,
+            WaypointRepository.Factory waypointRepositoryFactory) {
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
+        this.transportLegRepository = transportLegRepository;
+        this.transportRepository = transportRepository;
+        this.waypointRepositoryFactory = waypointRepositoryFactory;
     }
 
     /** Newest first; the text is a part of a tracking number or of a company's name, or "". */
@@ -50,7 +61,9 @@ public class TransportQueries {
                         "CONCAT_WS(' ', tracking_number, sender_name, receiver_name, forwarder_name) LIKE ?",
                         Sql.containing(text.strip()))
                 .andIf(onlyOpen, "ends_at > ?", unitOfWork.now());
-        return visibleTransportQueries.where(wanted, (int) Math.min(Integer.MAX_VALUE, (long) offset + ROWS_MAX)).stream()
+        return visibleTransportQueries
+                .where(wanted, (int) Math.min(Integer.MAX_VALUE, (long) offset + ROWS_MAX))
+                .stream()
                 .skip(offset)
                 .toList();
     }
@@ -68,27 +81,31 @@ public class TransportQueries {
     }
 
     public Optional<TransportWay> readWay(String id) {
-        return visibleTransportQueries.find(id)
+        return visibleTransportQueries
+                .find(id)
                 .map(found -> unitOfWork.readDatabaseOf(
                         found.brand(),
-                        session -> new TransportWay(
+                        () -> new TransportWay(
                                 found,
                                 found.asForwarder()
                                         ? Pieces.NONE
-                                        : TransportItems.pieces(new TransportRepository(session).items(id)),
-                                new WaypointRepository(session, id).thinned(found.transport(), DRAWN_POINTS_MAX),
-                                new TransportLegRepository(session).certifiedPoints(id))));
+                                        : TransportItems.pieces(transportRepository.items(id)),
+                                waypointRepositoryFactory.create(id).thinned(found.transport(), DRAWN_POINTS_MAX),
+                                transportLegRepository.certifiedPoints(id))));
     }
 
     /** Its waypoints in the order of arrival, each with whether it is certified. */
     public Optional<List<Map.Entry<Waypoint, Boolean>>> places(String id, int offset) {
-        return visibleTransportQueries.find(id)
-                .map(found -> unitOfWork.readDatabaseOf(found.brand(), session -> {
-                    int certified = new TransportLegRepository(session).certifiedPoints(id);
-                    return new WaypointRepository(session, id)
-                            .where("number > ? ORDER BY number LIMIT ?", offset, WAYPOINT_ROWS_MAX).stream()
-                                    .map(point -> Map.entry(point, point.number() <= certified))
-                                    .toList();
+        return visibleTransportQueries
+                .find(id)
+                .map(found -> unitOfWork.readDatabaseOf(found.brand(), () -> {
+                    int certified = transportLegRepository.certifiedPoints(id);
+                    return waypointRepositoryFactory
+                            .create(id)
+                            .where("number > ? ORDER BY number LIMIT ?", offset, WAYPOINT_ROWS_MAX)
+                            .stream()
+                            .map(point -> Map.entry(point, point.number() <= certified))
+                            .toList();
                 }));
     }
 
@@ -103,8 +120,7 @@ public class TransportQueries {
                         one.transport(),
                         TransportItems.pieces(unitOfWork.readDatabaseOf(
                                 one.brand(),
-                                session -> new TransportRepository(session)
-                                        .items(one.transport().id())))))
+                                () -> transportRepository.items(one.transport().id())))))
                 .toList();
     }
 

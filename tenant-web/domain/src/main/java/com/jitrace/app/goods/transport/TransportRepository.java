@@ -1,21 +1,51 @@
 package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.readmodel.StockQueries;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** A brand's transports, in the caller's transaction on its database. */
-public record TransportRepository(Session session) {
+@Dependent
+public class TransportRepository {
+    record Shipped(
+            long leafIndex,
+            String entry,
+            String author,
+            String toParty,
+            long shippedAt,
+            String ref,
+            int firstIndex,
+            int lastIndex,
+            String viaUnit,
+            boolean taken) {}
+
+    record Moving(String ref, int firstIndex, int lastIndex, String addressee) {}
+
     /** These go whole into the brand's export, without the hashes of links. */
     public static final List<String> EXPORTED_TABLES =
             List.of("transport", "transport_item", "transport_leg", "transport_note", "waypoint");
+
+    private final Session session;
+
+    @Inject
+    TransportRepository(Session session) {
+        this.session = session;
+    }
 
     /** The rows {@code ref, first_index, last_index, places, holder} of a transport's goods. */
     public static Sql goodsOf(String id) {
@@ -122,5 +152,58 @@ public record TransportRepository(Session session) {
 
     public void endAllLinks() {
         Sql.of("UPDATE transport SET link_until = 0 WHERE link_until > 0").execute(session);
+    }
+
+    long nextDueAt() {
+        Sql first = Sql.of(
+                "SELECT LEAST((SELECT COALESCE(MIN(seal_due), ?) FROM transport WHERE seal_due > 0),"
+                        + " (SELECT COALESCE(MIN(due_at), ?) FROM transport_note WHERE leaf_index = 0))",
+                Chore.NEVER,
+                Chore.NEVER);
+        return first.number(session);
+    }
+
+    List<String> dueForSealing(long now, int legsPerRunMax) {
+        return Sql.of("SELECT id FROM transport WHERE seal_due BETWEEN 1 AND ? LIMIT ?", now, legsPerRunMax)
+                .texts(session);
+    }
+
+    Optional<Transport> lockByLink(Matcher parts, String token, long now) {
+        Sql opened = Sql.of(
+                "id = ? AND token_hash = ? AND link_until > ? AND ends_at > ? FOR UPDATE",
+                parts.group(1),
+                Secrets.sha256(token),
+                now,
+                now - Transport.LATE_POINTS_WITHIN.toMillis());
+        return this.where(opened).stream().findFirst();
+    }
+
+    List<String> carryingEntries(List<StoredEvent> entries, long now) {
+        return Sql.of(
+                        """
+                        SELECT DISTINCT t.id FROM (?) e
+                        JOIN transport_item i ON i.ref = e.ref AND i.first_index <= e.last_index AND i.last_index >= e.first_index
+                        JOIN transport t ON t.id = i.transport_id WHERE t.ends_at > ? OR t.received_at = 0""",
+                        StockQueries.itemsOfEntries(entries.stream()
+                                .map(event -> event.as(EntryCertified.class).entry())
+                                .toList()),
+                        now)
+                .texts(session);
+    }
+
+    List<Shipped> shippedSince(long since, long lastLeaf, int rangesMax) {
+        return Sql.of(
+                        "SELECT s.*, EXISTS (SELECT 1 FROM transport_item i WHERE i.leaf_index = s.leaf_index) AS taken FROM (?) s"
+                                + " WHERE s.leaf_index <= ? ORDER BY s.leaf_index DESC LIMIT ?",
+                        StockQueries.shipmentsSince(since),
+                        lastLeaf,
+                        rangesMax)
+                .list(session, Shipped.class);
+    }
+
+    List<Moving> runsOnTheWay(List<Shipped> rows) {
+        return StockQueries.runsOnTheWay(
+                        rows.stream().map(Shipped::ref).distinct().toList())
+                .list(session, Moving.class);
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** Finds transports for their sender, receiver, brand and forwarder, as long as the partnership lasts. Call it outside transactions. */
 @ApplicationScoped
@@ -32,12 +33,21 @@ public class VisibleTransportQueries {
     private final UnitOfWork unitOfWork;
     private final Partnerships partnerships;
     private final GrantorQueries grantorQueries;
+    private final Session session;
+    private final TransportRepository transportRepository;
 
     @Inject
-    VisibleTransportQueries(UnitOfWork unitOfWork, Partnerships partnerships, GrantorQueries grantorQueries) {
+    VisibleTransportQueries(
+            UnitOfWork unitOfWork,
+            Partnerships partnerships,
+            GrantorQueries grantorQueries,
+            Session session,
+            TransportRepository transportRepository) {
         this.grantorQueries = grantorQueries;
         this.unitOfWork = unitOfWork;
         this.partnerships = partnerships;
+        this.session = session;
+        this.transportRepository = transportRepository;
     }
 
     /** A text that changes with the transport; "" for one that the organisation cannot see. */
@@ -69,7 +79,7 @@ public class VisibleTransportQueries {
                 .flatMap(brand -> unitOfWork
                         .readDatabaseOf(
                                 brand,
-                                session -> Sql.of(
+                                () -> Sql.of(
                                                 "SELECT id, created_at FROM transport WHERE ?",
                                                 visible(brand, own, condition))
                                         .list(session, Listed.class))
@@ -87,9 +97,10 @@ public class VisibleTransportQueries {
     }
 
     private Stream<OrganisationId> brands(List<Party> own) {
-        List<String> carriedFor = unitOfWork.inControlDatabase(Sql.of(
-                "SELECT DISTINCT brand_id FROM transport_brand WHERE forwarder IN (?)",
-                own.stream().map(Party::id).toList())::texts);
+        List<String> carriedFor = unitOfWork.inControlDatabase(() -> Sql.of(
+                        "SELECT DISTINCT brand_id FROM transport_brand WHERE forwarder IN (?)",
+                        own.stream().map(Party::id).toList())
+                .texts(session));
         return Stream.concat(
                         own.stream().map(Party::tenant), carriedFor.stream().map(OrganisationId::new))
                 .distinct();
@@ -122,8 +133,8 @@ public class VisibleTransportQueries {
         return unitOfWork
                 .readDatabaseOf(
                         brand,
-                        session -> new TransportRepository(session)
-                                .where(Sql.of("? ORDER BY created_at DESC, id DESC LIMIT ?", visible, rowsMax)))
+                        () -> transportRepository.where(
+                                Sql.of("? ORDER BY created_at DESC, id DESC LIMIT ?", visible, rowsMax)))
                 .stream()
                 .map(one -> isBrand || party.equals(one.sender()) || party.equals(one.receiver())
                         ? new VisibleTransport(brand, one, party, false, isBrand)
@@ -137,7 +148,7 @@ public class VisibleTransportQueries {
         }
         Optional<OrganisationId> found = Optional.ofNullable(brands.getIfPresent(id))
                 .or(() -> unitOfWork.inControlDatabase(
-                        session -> Sql.of("SELECT brand_id FROM transport_brand WHERE id = ?", Sql.ascii(id))
+                        () -> Sql.of("SELECT brand_id FROM transport_brand WHERE id = ?", Sql.ascii(id))
                                 .first(session, row -> new OrganisationId(row.getString(1)))));
         found.ifPresent(brand -> brands.put(id, brand));
         return found;
@@ -151,14 +162,14 @@ public class VisibleTransportQueries {
     /** Whether the transport has a driver's link that has not expired, and whose account still has the right to make one. */
     boolean hasLink(OrganisationId brand, String id) {
         return unitOfWork
-                .readDatabaseOf(brand, session -> new TransportRepository(session).linkMaker(id, unitOfWork.now()))
+                .readDatabaseOf(brand, () -> transportRepository.linkMaker(id, unitOfWork.now()))
                 .filter(maker -> grantorQueries.holdsLink(maker, LINK_MAKERS))
                 .isPresent();
     }
 
     /** Lets a transport be found by its id, and by this forwarder. */
     void announce(String id, OrganisationId brand, String forwarder) {
-        unitOfWork.inControlDatabase(session -> {
+        unitOfWork.inControlDatabase(() -> {
             Sql.of(
                             "REPLACE INTO transport_brand (id, brand_id, forwarder, changed_at) VALUES (?)",
                             List.of(id, brand.value(), forwarder, unitOfWork.now()))

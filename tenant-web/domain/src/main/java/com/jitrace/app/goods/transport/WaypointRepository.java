@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -48,5 +50,20 @@ record WaypointRepository(Session session, String transport) {
                                 one.jumpKm()))
                         .toList(),
                 "");
+    }
+
+    /** Holds what each {@link WaypointRepository} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final Session session;
+
+        @Inject
+        Factory(Session session) {
+            this.session = session;
+        }
+
+        WaypointRepository create(String transport) {
+            return new WaypointRepository(session, transport);
+        }
     }
 }

@@ -3,7 +3,6 @@ package com.jitrace.app.goods.transport;
 import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.geo.ImplausibleTravel.Fix;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,7 +17,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Stores at most one position for each minute, and notes jumps. A jump is stored too, because either of its ends may be the wrong one. */
 @ApplicationScoped
@@ -27,20 +25,24 @@ class WaypointWriter {
 
     private final Events events;
     private final Clock clock;
+    private final TransportGoodsQueries transportGoodsQueries;
+    private final WaypointRepository.Factory waypointRepositoryFactory;
 
     @Inject
-    WaypointWriter(Events events, Clock clock) {
+    WaypointWriter(
+            Events events,
+            Clock clock,
+            TransportGoodsQueries transportGoodsQueries,
+            WaypointRepository.Factory waypointRepositoryFactory) {
         this.events = events;
         this.clock = clock;
+        this.transportGoodsQueries = transportGoodsQueries;
+        this.waypointRepositoryFactory = waypointRepositoryFactory;
     }
 
     /** @param transport locked by the caller */
     AddedWaypoints write(
-            Session session,
-            Transport transport,
-            List<ReportedPosition> reported,
-            Waypoint.WaypointSource source,
-            String party) {
+            Transport transport, List<ReportedPosition> reported, Waypoint.WaypointSource source, String party) {
         long now = clock.millis();
         SortedMap<Integer, Sentence> refused = new TreeMap<>();
         IntStream.range(0, reported.size())
@@ -53,7 +55,6 @@ class WaypointWriter {
         NavigableMap<Long, Fix> way = byTime.isEmpty()
                 ? new TreeMap<>()
                 : known(
-                        session,
                         transport,
                         reported.get(byTime.getFirst()).at(),
                         reported.get(byTime.getLast()).at());
@@ -77,7 +78,7 @@ class WaypointWriter {
             }
         }
         if (!added.isEmpty()) {
-            store(session, transport, added, now);
+            store(transport, added, now);
         }
         return new AddedWaypoints(
                 transport.trackingNumber(),
@@ -88,11 +89,11 @@ class WaypointWriter {
     }
 
     /** By their minute, the stored points that can be neighbours of those in a period. Points that come in order need no query. */
-    private static NavigableMap<Long, Fix> known(Session session, Transport transport, long from, long until) {
+    private NavigableMap<Long, Fix> known(Transport transport, long from, long until) {
         Stream<Fix> near = from >= transport.lastAt()
                 ? transport.last().stream()
-                : new WaypointRepository(session, transport.id())
-                        .around(from, until).stream().map(Waypoint::fix);
+                : waypointRepositoryFactory.create(transport.id()).around(from, until).stream()
+                        .map(Waypoint::fix);
         return new TreeMap<>(near.collect(Collectors.toMap(WaypointWriter::minute, fix -> fix)));
     }
 
@@ -108,34 +109,18 @@ class WaypointWriter {
                 .orElse(0);
     }
 
-    private void store(Session session, Transport transport, List<Waypoint> added, long now) {
-        new WaypointRepository(session, transport.id()).insert(added);
+    private void store(Transport transport, List<Waypoint> added, long now) {
+        waypointRepositoryFactory.create(transport.id()).insert(added);
         Waypoint last = added.getLast();
         int jumpKm = added.stream().mapToInt(Waypoint::jumpKm).reduce(transport.jumpKm(), Math::max);
-        Sql position = last.takenAt() < transport.lastAt()
-                ? Sql.of("")
-                : Sql.of(
-                        ", last_at = ?, last_latitude = ?, last_longitude = ?, last_accuracy = ?",
-                        last.takenAt(),
-                        last.latitude(),
-                        last.longitude(),
-                        last.accuracy());
-        new TransportRepository(session)
-                .set(
-                        transport.id(),
-                        "points = ?, jump_km = ?, seal_due = IF(seal_due = 0, ?, seal_due) ?",
-                        last.number(),
-                        jumpKm,
-                        AnchoringWaypoints.nextTime(now),
-                        position);
+
+        transportGoodsQueries.setLastPosition(last, transport, transport.id(), jumpKm, now);
         if (jumpKm > transport.jumpKm()) {
-            events.publish(
-                    session,
-                    new TransportJudged(
-                            transport.id(), last.number(), jumpKm, transport.receiptKm(), !transport.isImplausible()));
+            events.publish(new TransportJudged(
+                    transport.id(), last.number(), jumpKm, transport.receiptKm(), !transport.isImplausible()));
         }
         if (transport.receivedAt() > 0) {
-            events.publish(session, new TransportChanged(transport.id(), last.number()));
+            events.publish(new TransportChanged(transport.id(), last.number()));
         }
     }
 }

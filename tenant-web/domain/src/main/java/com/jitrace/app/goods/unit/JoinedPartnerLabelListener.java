@@ -25,13 +25,20 @@ class JoinedPartnerLabelListener implements Subscriber {
     private final Organisations organisations;
     private final Outbox outbox;
     private final UnitLabelRepository unitLabelRepository;
+    private final UnitRepository unitRepository;
 
     @Inject
-    JoinedPartnerLabelListener(Databases databases, Organisations organisations, Outbox outbox, UnitLabelRepository unitLabelRepository) {
+    JoinedPartnerLabelListener(
+            Databases databases,
+            Organisations organisations,
+            Outbox outbox,
+            UnitLabelRepository unitLabelRepository,
+            UnitRepository unitRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.outbox = outbox;
         this.unitLabelRepository = unitLabelRepository;
+        this.unitRepository = unitRepository;
     }
 
     @Override
@@ -48,12 +55,11 @@ class JoinedPartnerLabelListener implements Subscriber {
     public Result handle(OrganisationId brand, StoredEvent event) {
         String party = event.as(ListedPartnerJoined.class).party();
         // such a shipment may have been submitted before there was anybody to deliver its labels to
-        boolean pending =
-                databases.read(brand, session -> outbox.onTheirWay(session, List.of(), PENDING_ROWS_MAX)).stream()
-                        .flatMap(row -> row.statements().stream())
-                        .anyMatch(statement ->
-                                statement instanceof Ship ship && ship.to().equals(party));
-        databases.read(brand, session -> new UnitRepository(session).onTheWayTo(party)).stream()
+        boolean pending = databases.readOnly(brand, () -> outbox.onTheirWay(List.of(), PENDING_ROWS_MAX)).stream()
+                .flatMap(row -> row.statements().stream())
+                .anyMatch(
+                        statement -> statement instanceof Ship ship && ship.to().equals(party));
+        databases.readOnly(brand, () -> unitRepository.onTheWayTo(party)).stream()
                 .collect(Collectors.groupingBy(
                         unit -> unit.custody().custodian(), Collectors.mapping(PackedUnit::id, Collectors.toList())))
                 .forEach((sender, units) -> organisations

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.unit;
 
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * What leaves with some units. One list of steps can pack and ship them, so the read model alone does not have it all.
@@ -22,8 +21,10 @@ import org.hibernate.Session;
  */
 public record ShippedContents(List<String> units, List<BatchItems> furtherItems) {
     /** In a transaction on the sender's database. */
-    public static ShippedContents of(Session session, List<String> shipped) {
-        Map<String, List<Pack>> open = Outbox.openPackings(session).stream().collect(Collectors.groupingBy(Pack::unit));
+    public static ShippedContents of(
+            OutboxRepository outboxRepository, UnitRepository unitRepository, List<String> shipped) {
+        Map<String, List<Pack>> open =
+                outboxRepository.openPackings().stream().collect(Collectors.groupingBy(Pack::unit));
         Set<String> units = new LinkedHashSet<>(shipped);
         List<BatchItems> items = new ArrayList<>();
         for (List<String> level = List.copyOf(units); !level.isEmpty(); ) {
@@ -32,7 +33,7 @@ public record ShippedContents(List<String> units, List<BatchItems> furtherItems)
                     .toList();
             packings.forEach(one -> items.addAll(one.contents().items()));
             level = Stream.concat(
-                            new UnitRepository(session).insideAny(level).stream().map(PackedUnit::id),
+                            unitRepository.insideAny(level).stream().map(PackedUnit::id),
                             packings.stream().flatMap(one -> one.contents().units().stream()))
                     .filter(units::add)
                     .toList();

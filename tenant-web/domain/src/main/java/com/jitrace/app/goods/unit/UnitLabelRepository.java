@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.UnitRepository;
@@ -32,12 +33,24 @@ public class UnitLabelRepository {
     private final Databases databases;
     private final Organisations organisations;
     private final Clock clock;
+    private final Session session;
+    private final OutboxRepository outboxRepository;
+    private final UnitRepository unitRepository;
 
     @Inject
-    UnitLabelRepository(Databases databases, Organisations organisations, Clock clock) {
+    UnitLabelRepository(
+            Databases databases,
+            Organisations organisations,
+            Clock clock,
+            Session session,
+            OutboxRepository outboxRepository,
+            UnitRepository unitRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.clock = clock;
+        this.session = session;
+        this.outboxRepository = outboxRepository;
+        this.unitRepository = unitRepository;
     }
 
     /** The number that a unit with this label has: its SSCC, the brand's own number, or its GTIN and serial. */
@@ -50,7 +63,7 @@ public class UnitLabelRepository {
     }
 
     /** The unit with this id (32 hex digits) or with this SSCC on its label; the newest one, if a number was used again. */
-    public Optional<String> unit(Session session, String named) {
+    public Optional<String> unit(String named) {
         String tidy = named.trim().toLowerCase(java.util.Locale.ROOT);
         if (tidy.matches("[0-9a-f]{32}")) {
             return Optional.of(tidy);
@@ -65,7 +78,7 @@ public class UnitLabelRepository {
     }
 
     /** The same for many names in one query; unknown ones are left out. */
-    public Map<String, String> units(Session session, Collection<String> names) {
+    public Map<String, String> units(Collection<String> names) {
         Map<String, String> numbers = new HashMap<>();
         names.forEach(name -> numberIn(name).ifPresent(sscc -> numbers.put(name, sscc)));
         Map<String, String> newest = new HashMap<>();
@@ -76,21 +89,20 @@ public class UnitLabelRepository {
         }
         Map<String, String> units = new LinkedHashMap<>();
         for (String name : names) {
-            Optional<String> unit = numbers.containsKey(name)
-                    ? Optional.ofNullable(newest.get(numbers.get(name)))
-                    : unit(session, name);
+            Optional<String> unit =
+                    numbers.containsKey(name) ? Optional.ofNullable(newest.get(numbers.get(name))) : unit(name);
             unit.ifPresent(id -> units.put(name, id));
         }
         return units;
     }
 
     /** The SSCC on a unit's label, if this organisation knows it. */
-    public Optional<String> sscc(Session session, String unit) {
+    public Optional<String> sscc(String unit) {
         return Optional.ofNullable(session.find(UnitLabel.class, unit)).map(UnitLabel::sscc);
     }
 
     /** The same for many units in one query; those without a known label are left out. */
-    public Map<String, String> numbers(Session session, Collection<String> units) {
+    public Map<String, String> numbers(Collection<String> units) {
         Map<String, String> numbers = new HashMap<>();
         Sql.of("SELECT unit_id, sscc FROM unit_label WHERE unit_id IN (?)", units)
                 .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
@@ -99,15 +111,15 @@ public class UnitLabelRepository {
     }
 
     /** Whether a unit got this number within the year for which GS1 forbids to use it again. */
-    private boolean isRecent(Session session, String sscc) {
-        return unit(session, sscc)
+    private boolean isRecent(String sscc) {
+        return unit(sscc)
                 .filter(unit ->
                         session.find(UnitLabel.class, unit).createdAt() > clock.millis() - NUMBER_RESERVED.toMillis())
                 .isPresent();
     }
 
     /** Those of these numbers that a unit got within that year. */
-    public Set<String> recentAmong(Session session, Collection<String> numbers) {
+    public Set<String> recentAmong(Collection<String> numbers) {
         return numbers.isEmpty()
                 ? Set.of()
                 : Set.copyOf(Sql.of(
@@ -118,7 +130,7 @@ public class UnitLabelRepository {
     }
 
     /** Stores labels by the ids of their units. A unit that has one keeps it. */
-    public void keepAll(Session session, Map<String, String> labels) {
+    public void keepAll(Map<String, String> labels) {
         Sql.insert(
                 session,
                 "INSERT INTO unit_label (unit_id, sscc, created_at)",
@@ -129,11 +141,11 @@ public class UnitLabelRepository {
     }
 
     /** A copied number must not hide a unit that is in use here, so its label counts as the older one. */
-    private void keepOfSender(Session session, String unit, String sscc) {
+    private void keepOfSender(String unit, String sscc) {
         if (session.find(UnitLabel.class, unit) == null) {
-            long since = unit(session, sscc)
-                    .filter(first -> isRecent(session, sscc)
-                            && !new UnitRepository(session).contents(first).isEmpty())
+            long since = unit(sscc)
+                    .filter(first ->
+                            isRecent(sscc) && !unitRepository.contents(first).isEmpty())
                     .map(first -> session.find(UnitLabel.class, first).createdAt() - 1)
                     .orElseGet(clock::millis);
             session.persist(new UnitLabel(unit, sscc, since));
@@ -142,35 +154,42 @@ public class UnitLabelRepository {
 
     /** Copies the SSCCs of shipped units, and of the units inside them, to the addressee. */
     void copy(OrganisationId sender, List<String> sent, String toParty) {
-        List<UnitLabel> known = databases.of(
+        List<UnitLabel> known = databases.inTransaction(
                 sender,
-                session ->
-                        session
-                                .byMultipleIds(UnitLabel.class)
-                                .multiLoad(ShippedContents.of(session, sent).units())
-                                .stream()
-                                .filter(Objects::nonNull)
-                                .toList());
+                () -> session
+                        .byMultipleIds(UnitLabel.class)
+                        .multiLoad(ShippedContents.of(outboxRepository, unitRepository, sent)
+                                .units())
+                        .stream()
+                        .filter(Objects::nonNull)
+                        .toList());
         if (known.isEmpty()) {
             return;
         }
         organisations
                 .partyById(toParty)
-                .ifPresent(party -> databases.of(party.organisation(), session -> {
-                    known.forEach(label -> keepOfSender(session, label.unitId(), label.sscc()));
+                .ifPresent(party -> databases.inTransaction(party.organisation(), () -> {
+                    known.forEach(label -> keepOfSender(label.unitId(), label.sscc()));
                     return true;
                 }));
     }
 
     /** Whether the organisation with these parties may see a unit's contents: it holds the unit, is its addressee, or may see items in it. */
-    public static boolean concerns(Session session, PackedUnit unit, Set<String> own) {
-        UnitRepository units = new UnitRepository(session);
-        List<PackedUnit> around = units.around(unit.id());
+    public boolean concerns(PackedUnit unit, Set<String> own) {
+
+        List<PackedUnit> around = unitRepository.around(unit.id());
         PackedUnit top = around.get(around.size() - 1);
         return own.contains(top.custody().custodian())
                 || own.contains(top.custody().addressee())
-                || units.contents(unit.id()).stream()
+                || unitRepository.contents(unit.id()).stream()
                         .map(ItemRun::run)
                         .anyMatch(run -> !run.state().status().isEmpty());
+    }
+
+    public boolean isSsccFree(Sscc sscc) {
+        return session.createQuery("select count(l) from UnitLabel l where l.sscc = :sscc", Long.class)
+                        .setParameter("sscc", sscc.value())
+                        .getSingleResult()
+                == 0;
     }
 }

@@ -12,15 +12,14 @@ import com.jitrace.app.organisation.domainvalidation.DomainTokens;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.suspension.Suspension;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import org.hibernate.Session;
+import java.util.function.Function;
 
 /** Lets a brand add a domain, validate it and choose it for its labels. Each change returns its faults. */
 @ApplicationScoped
@@ -41,19 +40,32 @@ public class ManagingBrandDomains {
     private final ServedDomains served;
     private final SecurityLog log;
     private final Events events;
+    private final BrandDomainQueries brandDomainQueries;
+    private final BrandDomainRepository brandDomainRepository;
+    private final SuspensionQueries suspensionQueries;
 
     @Inject
     ManagingBrandDomains(
-            UnitOfWork unitOfWork, DomainTokens tokens, ServedDomains served, SecurityLog log, Events events) {
+            UnitOfWork unitOfWork,
+            DomainTokens tokens,
+            ServedDomains served,
+            SecurityLog log,
+            Events events,
+            BrandDomainQueries brandDomainQueries,
+            BrandDomainRepository brandDomainRepository,
+            SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
         this.tokens = tokens;
         this.served = served;
         this.log = log;
         this.events = events;
+        this.brandDomainQueries = brandDomainQueries;
+        this.brandDomainRepository = brandDomainRepository;
+        this.suspensionQueries = suspensionQueries;
     }
 
     public List<BrandDomain> all() {
-        return unitOfWork.inControlDatabase(control -> BrandDomain.of(control, brand()));
+        return unitOfWork.inControlDatabase(() -> brandDomainRepository.ofBrand(brand()));
     }
 
     /** A name that the brand has keeps its token. */
@@ -62,21 +74,16 @@ public class ManagingBrandDomains {
         if (name.length() > NAME_CHARACTERS_MAX || !DomainName.isValid(name) || served.isOfPlatform(name)) {
             return List.of(FieldFault.of("name", "domain.name-bad", NAME_CHARACTERS_MAX));
         }
-        if (unitOfWork.inOwnDatabase(Suspension::isInForce)) {
+        if (unitOfWork.inTransaction(suspensionQueries::isInForce)) {
             return List.of(FieldFault.of("", Suspension.REFUSAL));
         }
-        return unitOfWork.inControlDatabase(control -> {
-            List<BrandDomain> all = BrandDomain.locked(control, brand());
+        return unitOfWork.inControlDatabase(() -> {
+            List<BrandDomain> all = brandDomainQueries.lockDomainsOf(brand());
             if (BrandDomain.named(all, name).isEmpty()) {
                 if (all.size() >= DOMAINS_MAX) {
                     return List.of(FieldFault.of("", "domain.too-many", DOMAINS_MAX));
                 }
-                Sql.of(
-                                "INSERT INTO brand_domain (organisation_id, name, token, state) VALUES (?, ?, ?, 'ADDED')",
-                                brand(),
-                                name,
-                                "jitrace-proof=" + unitOfWork.newId())
-                        .execute(control);
+                brandDomainRepository.insert(brand(), name, "jitrace-proof=" + unitOfWork.newId());
             }
             return List.of();
         });
@@ -92,16 +99,14 @@ public class ManagingBrandDomains {
         if (SEARCHES.work(() -> tokens.look(domain.name(), domain.token())).isEmpty()) {
             return List.of(FieldFault.of("", "domain.no-token", domain.name()));
         }
-        List<FieldFault> faults = change(SecurityEvent.Kind.DOMAIN_VALIDATED, domain.name(), (control, all) -> {
+        List<FieldFault> faults = change(SecurityEvent.Kind.DOMAIN_VALIDATED, domain.name(), all -> {
             if (!all.contains(domain)) {
                 return UNKNOWN;
             }
-            if (Sql.of("SELECT COUNT(*) FROM brand_domain WHERE validated_name = ?", domain.name())
-                            .number(control)
-                    > 0) {
+            if (brandDomainRepository.isValidated(domain.name())) {
                 return List.of(FieldFault.of("", "domain.taken"));
             }
-            domain.moveTo(control, brand(), DomainState.VALIDATED);
+            brandDomainRepository.moveTo(domain, brand(), DomainState.VALIDATED);
             return List.of();
         });
         if (faults.isEmpty()) {
@@ -113,15 +118,15 @@ public class ManagingBrandDomains {
     /** Chooses the name on new labels; "" for the platform's. */
     public List<FieldFault> choose(String name) {
         Caller.requireRecentFactor();
-        List<FieldFault> faults = change(SecurityEvent.Kind.DOMAIN_CHOSEN, name, (control, all) -> {
+        List<FieldFault> faults = change(SecurityEvent.Kind.DOMAIN_CHOSEN, name, all -> {
             Optional<BrandDomain> chosen = BrandDomain.named(all, name);
             if (!name.isEmpty() && chosen.filter(BrandDomain::isReached).isEmpty()) {
                 return chosen.isEmpty() ? UNKNOWN : List.of(FieldFault.of("", "domain.not-reached"));
             }
             all.stream()
                     .filter(BrandDomain::mayBePrinted)
-                    .forEach(one -> one.moveTo(control, brand(), DomainState.PRINTED));
-            chosen.ifPresent(one -> one.moveTo(control, brand(), DomainState.ON_LABELS));
+                    .forEach(one -> brandDomainRepository.moveTo(one, brand(), DomainState.PRINTED));
+            chosen.ifPresent(one -> brandDomainRepository.moveTo(one, brand(), DomainState.ON_LABELS));
             return List.of();
         });
         if (faults.isEmpty() && !name.isEmpty()) {
@@ -132,20 +137,20 @@ public class ManagingBrandDomains {
 
     /** Removes a name that no label can carry. */
     public List<FieldFault> remove(String name) {
-        return change(SecurityEvent.Kind.DOMAIN_REMOVED, name, (control, all) -> {
+        return change(SecurityEvent.Kind.DOMAIN_REMOVED, name, all -> {
             Optional<BrandDomain> domain = BrandDomain.named(all, name);
             if (domain.isEmpty() || domain.get().mayBePrinted()) {
                 return domain.isEmpty() ? UNKNOWN : List.of(FieldFault.of("", "domain.printed"));
             }
-            domain.get().delete(control, brand());
+            brandDomainRepository.delete(domain.get(), brand());
             return List.of();
         });
     }
 
     private List<FieldFault> change(
-            SecurityEvent.Kind kind, String name, BiFunction<Session, List<BrandDomain>, List<FieldFault>> work) {
+            SecurityEvent.Kind kind, String name, Function<List<BrandDomain>, List<FieldFault>> work) {
         List<FieldFault> faults =
-                unitOfWork.inControlDatabase(control -> work.apply(control, BrandDomain.locked(control, brand())));
+                unitOfWork.inControlDatabase(() -> work.apply(brandDomainQueries.lockDomainsOf(brand())));
         if (faults.isEmpty()) {
             served.refresh();
             log.record(unitOfWork.user(), kind, name);
@@ -154,8 +159,8 @@ public class ManagingBrandDomains {
     }
 
     private void publish(CustomerNews news) {
-        unitOfWork.inOwnDatabase(session -> {
-            events.publish(session, news);
+        unitOfWork.inTransaction(() -> {
+            events.publish(news);
             return true;
         });
     }

@@ -5,15 +5,12 @@ import com.jitrace.app.organisation.domainvalidation.DomainName;
 import com.jitrace.app.organisation.tenancy.ControlSnapshot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Knows which brand a request's host belongs to. All names are held in memory, so that neither verdicts nor invented hosts cost a query. */
 @ApplicationScoped
@@ -27,28 +24,15 @@ public class ServedDomains {
     private final BaseUrl platform;
     private final String platformHost;
     private final ControlSnapshot<Map<String, ServedDomain>> byName;
+    private final BrandDomainRepository brandDomainRepository;
 
     @Inject
-    ServedDomains(Databases databases, BaseUrl platform, Clock clock) {
+    ServedDomains(Databases databases, BaseUrl platform, Clock clock, BrandDomainRepository brandDomainRepository) {
         this.databases = databases;
         this.platform = platform;
         this.platformHost = platform.host();
-        this.byName = new ControlSnapshot<>(databases, clock, Map.of(), control -> read(control, platform));
-    }
-
-    private static Map<String, ServedDomain> read(Session control, BaseUrl platform) {
-        return Sql.of(
-                        "SELECT d.name, o.id, o.name, d.state <> 'VALIDATED' FROM brand_domain d JOIN organisation o ON o.id = d.organisation_id WHERE d.validated_name IS NOT NULL")
-                .list(
-                        control,
-                        row -> new ServedDomain(
-                                row.getString(1),
-                                platform.withHost(row.getString(1)),
-                                new OrganisationId(row.getString(2)),
-                                row.getString(3),
-                                row.getBoolean(4)))
-                .stream()
-                .collect(Collectors.toUnmodifiableMap(ServedDomain::name, domain -> domain));
+        this.byName = new ControlSnapshot<>(databases, clock, Map.of(), () -> brandDomainRepository.served(platform));
+        this.brandDomainRepository = brandDomainRepository;
     }
 
     /** @param host without a port */
@@ -65,11 +49,8 @@ public class ServedDomains {
 
     public void noteReached(ServedDomain domain) {
         if (!domain.reached()) {
-            databases.control(control -> {
-                Sql.of(
-                                "UPDATE brand_domain SET state = 'REACHED' WHERE validated_name = ? AND state = 'VALIDATED'",
-                                domain.name())
-                        .execute(control);
+            databases.inControlTransaction(() -> {
+                brandDomainRepository.markReached(domain.name());
                 return true;
             });
             refresh();

@@ -23,32 +23,42 @@ public class SupervisingBrandDomains {
     private final ServedDomains served;
     private final SecurityLog log;
     private final Events events;
+    private final BrandDomainQueries brandDomainQueries;
+    private final BrandDomainRepository brandDomainRepository;
 
     @Inject
-    SupervisingBrandDomains(UnitOfWork unitOfWork, ServedDomains served, SecurityLog log, Events events) {
+    SupervisingBrandDomains(
+            UnitOfWork unitOfWork,
+            ServedDomains served,
+            SecurityLog log,
+            Events events,
+            BrandDomainQueries brandDomainQueries,
+            BrandDomainRepository brandDomainRepository) {
         this.unitOfWork = unitOfWork;
         this.served = served;
         this.log = log;
         this.events = events;
+        this.brandDomainQueries = brandDomainQueries;
+        this.brandDomainRepository = brandDomainRepository;
     }
 
     public List<BrandDomain> of(CustomerAccount customer) {
-        return unitOfWork.inControlDatabase(control -> BrandDomain.of(control, customer.id()));
+        return unitOfWork.inControlDatabase(() -> brandDomainRepository.ofBrand(customer.id()));
     }
 
     /** False if the brand has no such name. */
     public boolean remove(CustomerAccount customer, String name) {
         Caller.requireRecentFactor();
-        boolean removed = unitOfWork.inControlDatabase(control -> {
-            Optional<BrandDomain> domain = BrandDomain.named(BrandDomain.locked(control, customer.id()), name);
-            domain.ifPresent(one -> one.delete(control, customer.id()));
+        boolean removed = unitOfWork.inControlDatabase(() -> {
+            Optional<BrandDomain> domain = BrandDomain.named(brandDomainQueries.lockDomainsOf(customer.id()), name);
+            domain.ifPresent(one -> brandDomainRepository.delete(one, customer.id()));
             return domain.isPresent();
         });
         if (removed) {
             served.refresh();
-            unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), session -> {
-                log.record(session, unitOfWork.user(), SecurityEvent.Kind.DOMAIN_REMOVED, name);
-                events.publish(session, new CustomerNews(unitOfWork.newId(), "domain.removed", name, "domain", false));
+            unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
+                log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.DOMAIN_REMOVED, name);
+                events.publish(new CustomerNews(unitOfWork.newId(), "domain.removed", name, "domain", false));
                 return true;
             });
         }

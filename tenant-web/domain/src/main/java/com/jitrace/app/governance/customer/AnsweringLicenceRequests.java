@@ -19,20 +19,26 @@ public class AnsweringLicenceRequests {
     private final UnitOfWork unitOfWork;
     private final Admission admission;
     private final Events events;
+    private final LicenceRequestRepository licenceRequestRepository;
 
     @Inject
-    AnsweringLicenceRequests(UnitOfWork unitOfWork, Admission admission, Events events) {
+    AnsweringLicenceRequests(
+            UnitOfWork unitOfWork,
+            Admission admission,
+            Events events,
+            LicenceRequestRepository licenceRequestRepository) {
         this.unitOfWork = unitOfWork;
         this.admission = admission;
         this.events = events;
+        this.licenceRequestRepository = licenceRequestRepository;
     }
 
     /** Proposes what the brand asked for, or else its usual licence. */
     public Proposals.Outcome propose(CustomerAccount customer) {
         OrganisationId brand = new OrganisationId(customer.id());
-        OpenLicenceRequest request = unitOfWork.inControlDatabase(control -> {
-            OpenLicenceRequest.open(control, brand, customer.usualLicence(), unitOfWork.user(), unitOfWork.now());
-            return OpenLicenceRequest.of(control, brand, unitOfWork.now()).orElseThrow();
+        OpenLicenceRequest request = unitOfWork.inControlDatabase(() -> {
+            licenceRequestRepository.open(brand, customer.usualLicence(), unitOfWork.user(), unitOfWork.now());
+            return licenceRequestRepository.ofBrand(brand, unitOfWork.now()).orElseThrow();
         });
         return request.proposed()
                 ? new Proposals.NotTaken("customers.proposed-already")
@@ -52,13 +58,12 @@ public class AnsweringLicenceRequests {
         }
         OpenLicenceRequest request = customer.request().get();
         // first, so that no request vanishes without an answer; a repetition has the same key
-        unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), session -> {
-            events.publish(
-                    session, CustomerNews.toBrand("declined " + request.askedAt(), "licence.declined", reason.strip()));
+        unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
+            events.publish(CustomerNews.toBrand("declined " + request.askedAt(), "licence.declined", reason.strip()));
             return true;
         });
-        return unitOfWork.inControlDatabase(control -> {
-            request.close(control);
+        return unitOfWork.inControlDatabase(() -> {
+            licenceRequestRepository.close(request);
             return List.of();
         });
     }

@@ -8,17 +8,26 @@ import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
 import java.util.Set;
 
 /** Makes notifications of {@link CustomerNews}. */
 @ApplicationScoped
 class CustomerNotifications {
+
+    private final CustomerStateRepository customerStateRepository;
+
+    @Inject
+    CustomerNotifications(CustomerStateRepository customerStateRepository) {
+        this.customerStateRepository = customerStateRepository;
+    }
+
     @Produces
     Subscriber notifier(Notifying notifying, Databases databases) {
         return new Notifier("customer-notifications", notifying).on(CustomerNews.TYPE, CustomerNews.class, news -> {
             Addressees to = news.forOperators()
                     ? new Addressees.InOrganisations(
-                            databases.readControl(CustomerStateRepository::operators), Set.of(Role.OPERATOR))
+                            databases.readOnlyControl(customerStateRepository::operators), Set.of(Role.OPERATOR))
                     : Addressees.roles(Role.BRAND_ADMIN);
             return to.get(news.kind(), news.argument(), "/console/" + news.page() + ".xhtml");
         });

@@ -2,22 +2,31 @@ package com.jitrace.app.governance.customer;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
 /** Finds brands and operators in the control database. */
-final class CustomerStateRepository {
+@Dependent
+class CustomerStateRepository {
+
     /** @param ended whether it has left the platform */
     record BrandRow(OrganisationId id, String name, String party, boolean ended) {}
 
-    private CustomerStateRepository() {}
+    private final Session session;
+
+    @Inject
+    CustomerStateRepository(Session session) {
+        this.session = session;
+    }
 
     /** By name. */
-    static List<BrandRow> brands(Session control) {
+    List<BrandRow> brands() {
         return Sql.of(
                         "SELECT o.id, o.name, p.id, o.ended FROM organisation o JOIN party p ON p.organisation_id = o.id AND p.tenant_id = o.id WHERE o.kind = 'BRAND' ORDER BY o.name")
                 .list(
-                        control,
+                        session,
                         row -> new BrandRow(
                                 new OrganisationId(row.getString(1)),
                                 row.getString(2),
@@ -25,8 +34,12 @@ final class CustomerStateRepository {
                                 row.getBoolean(4)));
     }
 
-    static List<OrganisationId> operators(Session control) {
+    List<OrganisationId> operators() {
         return Sql.of("SELECT id FROM organisation WHERE kind = 'OPERATOR'")
-                .list(control, row -> new OrganisationId(row.getString(1)));
+                .list(session, row -> new OrganisationId(row.getString(1)));
+    }
+
+    List<String> sentWarning(String column) {
+        return Sql.of("SELECT " + column + " FROM customer_state").texts(session);
     }
 }

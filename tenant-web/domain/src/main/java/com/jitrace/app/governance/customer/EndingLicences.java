@@ -2,7 +2,7 @@ package com.jitrace.app.governance.customer;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.RightsQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -22,24 +22,33 @@ public class EndingLicences {
 
     private final Databases databases;
     private final Clock clock;
+    private final CustomerStateRepository customerStateRepository;
+    private final RightsQueries rightsQueries;
 
     @Inject
-    EndingLicences(Databases databases, Clock clock) {
+    EndingLicences(
+            Databases databases,
+            Clock clock,
+            CustomerStateRepository customerStateRepository,
+            RightsQueries rightsQueries) {
         this.databases = databases;
         this.clock = clock;
+        this.customerStateRepository = customerStateRepository;
+        this.rightsQueries = rightsQueries;
     }
 
     /** The earliest first, without brands that have left. Anybody can read this on the chain. */
     public List<LicenceEnd> all() {
         long now = clock.millis();
         Map<String, Long> endByParty = new HashMap<>();
-        Sql ends = Sql.of("SELECT brand, MAX(until_time) FROM rm_licence GROUP BY brand");
-        for (OrganisationId operators : databases.readControl(CustomerStateRepository::operators)) {
+
+        for (OrganisationId operators : databases.readOnlyControl(customerStateRepository::operators)) {
             databases
-                    .withoutCountingAsUse(() -> databases.read(operators, ends::sums))
+                    .withoutCountingAsUse(
+                            () -> databases.readOnly(operators, () -> rightsQueries.lastLicenceEndByBrand()))
                     .forEach((party, end) -> endByParty.merge(party, end, Math::max));
         }
-        return databases.readControl(CustomerStateRepository::brands).stream()
+        return databases.readOnlyControl(customerStateRepository::brands).stream()
                 .filter(brand -> !brand.ended())
                 .map(brand -> {
                     long until = endByParty.getOrDefault(brand.party(), Long.MAX_VALUE);

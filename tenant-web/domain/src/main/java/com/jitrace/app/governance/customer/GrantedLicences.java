@@ -23,12 +23,24 @@ class GrantedLicences implements Subscriber {
     private final Databases databases;
     private final Organisations organisations;
     private final Notifying notifying;
+    private final CustomerQueries customerQueries;
+    private final LicencePlanRepository licencePlanRepository;
+    private final LicenceRequestRepository licenceRequestRepository;
 
     @Inject
-    GrantedLicences(Databases databases, Organisations organisations, Notifying notifying) {
+    GrantedLicences(
+            Databases databases,
+            Organisations organisations,
+            Notifying notifying,
+            CustomerQueries customerQueries,
+            LicencePlanRepository licencePlanRepository,
+            LicenceRequestRepository licenceRequestRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.notifying = notifying;
+        this.customerQueries = customerQueries;
+        this.licencePlanRepository = licencePlanRepository;
+        this.licenceRequestRepository = licenceRequestRepository;
     }
 
     @Override
@@ -51,7 +63,7 @@ class GrantedLicences implements Subscriber {
         }
         String id = event.as(EntryCertified.class).subject();
         List<LicenceBalance.HeldLicence> all = databases
-                .read(organisation, session -> LicenceBalance.read(session, event.happenedAt()))
+                .readOnly(organisation, () -> customerQueries.licenceBalance(event.happenedAt()))
                 .licences();
         Optional<Long> codes = all.stream()
                 .filter(one -> one.id().equals(id))
@@ -76,13 +88,16 @@ class GrantedLicences implements Subscriber {
     }
 
     private void closeRequest(OrganisationId brand, long codes, long grantedAt) {
-        databases.control(control -> {
-            OpenLicenceRequest.of(control, brand, grantedAt)
+        databases.inControlTransaction(() -> {
+            licenceRequestRepository
+                    .ofBrand(brand, grantedAt)
                     .filter(request -> request.askedAt() <= grantedAt)
                     .ifPresent(request -> {
-                        request.close(control);
+                        licenceRequestRepository.close(request);
                         if (request.codes() == codes) {
-                            LicencePlan.find(control, request.plan()).ifPresent(plan -> plan.assignTo(control, brand));
+                            licencePlanRepository
+                                    .find(request.plan())
+                                    .ifPresent(plan -> licencePlanRepository.assignTo(plan, brand));
                         }
                     });
             return true;

@@ -1,12 +1,10 @@
 package com.jitrace.app.governance.customer;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * What a brand's licences leave at one moment. Times are milliseconds since 1970.
@@ -30,17 +28,6 @@ public record LicenceBalance(List<HeldLicence> licences, long now) {
 
     public LicenceBalance {
         licences = List.copyOf(licences);
-    }
-
-    static LicenceBalance read(Session brand, long now) {
-        return new LicenceBalance(
-                Sql.of(
-                                "SELECT id, granted, issued, until_time FROM rm_licence ORDER BY until_time DESC, granted DESC, id")
-                        .list(
-                                brand,
-                                row -> new HeldLicence(
-                                        row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4))),
-                now);
     }
 
     /** The codes that can still be issued. */

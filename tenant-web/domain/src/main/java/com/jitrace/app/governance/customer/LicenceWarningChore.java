@@ -5,9 +5,9 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.projection.ProjectionProgress;
+import com.jitrace.app.sync.readmodel.CursorRepository;
 import com.jitrace.app.text.Minute;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Warns a brand's administrators before its codes or its time run out, once for each step. */
 @ApplicationScoped
@@ -29,15 +28,28 @@ class LicenceWarningChore implements Chore {
     private final ProjectionProgress progress;
     private final Events events;
     private final Clock clock;
+    private final CustomerQueries customerQueries;
+    private final CustomerStateRepository customerStateRepository;
+    private final CursorRepository cursorRepository;
 
     @Inject
     LicenceWarningChore(
-            Databases databases, Organisations organisations, ProjectionProgress progress, Events events, Clock clock) {
+            Databases databases,
+            Organisations organisations,
+            ProjectionProgress progress,
+            Events events,
+            Clock clock,
+            CustomerQueries customerQueries,
+            CustomerStateRepository customerStateRepository,
+            CursorRepository cursorRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.progress = progress;
         this.events = events;
         this.clock = clock;
+        this.customerQueries = customerQueries;
+        this.customerStateRepository = customerStateRepository;
+        this.cursorRepository = cursorRepository;
     }
 
     @Override
@@ -46,33 +58,30 @@ class LicenceWarningChore implements Chore {
                 .find(organisation)
                 .filter(one -> one.kind() == Organisation.Kind.BRAND)
                 .isEmpty()) {
-            return (session, look) -> NEVER;
+            return look -> NEVER;
         }
-        return (session, look) -> {
-            LicenceBalance balance = LicenceBalance.read(session, look.now());
-            return unsent(session, balance).isEmpty() ? balance.nextChange() : look.now();
+        return look -> {
+            LicenceBalance balance = customerQueries.licenceBalance(look.now());
+            return unsent(balance).isEmpty() ? balance.nextChange() : look.now();
         };
     }
 
     @Override
     public void run(OrganisationId brand) {
         long dueHeight = progress.of(brand).dueHeight();
-        databases.of(brand, session -> {
+        databases.inTransaction(brand, () -> {
             // a read model that is being rebuilt may lack the renewal
-            if (Sql.of("SELECT height FROM rm_cursor").number(session) >= dueHeight) {
-                for (Unsent one : unsent(session, LicenceBalance.read(session, clock.millis()))) {
-                    Sql.of(
-                                    "UPDATE customer_state SET " + one.column() + " = ?",
-                                    one.news().key())
-                            .execute(session);
-                    events.publish(session, one.news());
+            if (cursorRepository.height() >= dueHeight) {
+                for (Unsent one : unsent(customerQueries.licenceBalance(clock.millis()))) {
+                    customerQueries.setWarning(one.column(), one.news().key());
+                    events.publish(one.news());
                 }
             }
             return true;
         });
     }
 
-    private static List<Unsent> unsent(Session session, LicenceBalance balance) {
+    private List<Unsent> unsent(LicenceBalance balance) {
         Optional<Unsent> time = balance.timeWarning()
                 .map(warning -> new Unsent(
                         "time_warning",
@@ -85,8 +94,8 @@ class LicenceWarningChore implements Chore {
                                 String.valueOf(balance.licences().size()),
                                 String.format(Locale.ROOT, "%,d", balance.left()))));
         return Stream.concat(time.stream(), codes.stream())
-                .filter(one -> !Sql.of("SELECT " + one.column() + " FROM customer_state")
-                        .texts(session)
+                .filter(one -> !customerStateRepository
+                        .sentWarning(one.column())
                         .contains(one.news().key()))
                 .toList();
     }

@@ -3,7 +3,6 @@ package com.jitrace.app.governance.customer;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,16 +22,18 @@ public class OfferingPlans {
     static final int DAYS_MAX = 3_650;
 
     private final UnitOfWork unitOfWork;
+    private final LicencePlanRepository licencePlanRepository;
 
     @Inject
-    OfferingPlans(UnitOfWork unitOfWork) {
+    OfferingPlans(UnitOfWork unitOfWork, LicencePlanRepository licencePlanRepository) {
         this.unitOfWork = unitOfWork;
+        this.licencePlanRepository = licencePlanRepository;
     }
 
     /** The smallest first. */
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER})
     public List<LicencePlan> all() {
-        return unitOfWork.inControlDatabase(LicencePlan::all);
+        return unitOfWork.inControlDatabase(licencePlanRepository::all);
     }
 
     /** Adds a plan, or changes the one with this name. Returns the faults. */
@@ -53,47 +54,37 @@ public class OfferingPlans {
         if (!faults.isEmpty()) {
             return faults;
         }
-        return unitOfWork.inControlDatabase(control -> {
-            if (Sql.of("SELECT COUNT(*) FROM licence_plan WHERE name <> ?", name.strip())
-                            .number(control)
-                    >= PLANS_MAX) {
+        return unitOfWork.inControlDatabase(() -> {
+            if (licencePlanRepository.countOthers(name.strip()) >= PLANS_MAX) {
                 return List.of(FieldFault.of("", "plans.too-many", PLANS_MAX));
             }
-            Sql.of(
-                            "INSERT INTO licence_plan (id, name, codes, days, price) VALUES (?) ON DUPLICATE KEY UPDATE codes = VALUES(codes), days = VALUES(days), price = VALUES(price)",
-                            List.of(unitOfWork.newId(), name.strip(), codes, days, price.strip()))
-                    .execute(control);
+            licencePlanRepository.store(unitOfWork.newId(), name.strip(), codes, days, price.strip());
             return List.of();
         });
     }
 
     /** Deletes a plan that no brand has. Returns the faults. */
     public List<FieldFault> delete(String id) {
-        return unitOfWork.inControlDatabase(control -> {
-            if (LicencePlan.find(control, id).isEmpty()) {
+        return unitOfWork.inControlDatabase(() -> {
+            if (licencePlanRepository.find(id).isEmpty()) {
                 return List.of(FieldFault.of("", "plans.unknown"));
             }
-            if (Sql.of(
-                                    "SELECT COUNT(*) FROM customer_plan c JOIN organisation o ON o.id = c.organisation_id WHERE o.ended = 0 AND c.plan_id = ?",
-                                    id)
-                            .number(control)
-                    > 0) {
+            if (licencePlanRepository.isAssigned(id)) {
                 return List.of(FieldFault.of("", "plans.in-use"));
             }
-            Sql.of("DELETE FROM licence_plan WHERE id = ?", id).execute(control);
+            licencePlanRepository.delete(id);
             return List.of();
         });
     }
 
     /** Gives a brand the plan with this id, or none for "". Returns the faults. */
     public List<FieldFault> assign(CustomerAccount customer, String planId) {
-        return unitOfWork.inControlDatabase(control -> {
-            Optional<LicencePlan> plan = LicencePlan.find(control, planId);
+        return unitOfWork.inControlDatabase(() -> {
+            Optional<LicencePlan> plan = licencePlanRepository.find(planId);
             if (plan.isPresent()) {
-                plan.get().assignTo(control, new OrganisationId(customer.id()));
+                licencePlanRepository.assignTo(plan.get(), new OrganisationId(customer.id()));
             } else if (planId.isEmpty()) {
-                Sql.of("DELETE FROM customer_plan WHERE organisation_id = ?", customer.id())
-                        .execute(control);
+                licencePlanRepository.unassign(customer.id());
             } else {
                 return List.of(FieldFault.of("plan", "plans.unknown"));
             }

@@ -25,12 +25,7 @@ public class OrderingUsageFiles {
     }
 
     public Job order(YearMonth month) {
-        return unitOfWork.inOwnDatabase(session -> jobs.start(
-                session,
-                new JobRequest(
-                        WritingUsageFile.KIND,
-                        month.toString(),
-                        CanonicalJson.EMPTY.with("month", month.toString()),
-                        1)));
+        return unitOfWork.inTransaction(() -> jobs.start(new JobRequest(
+                WritingUsageFile.KIND, month.toString(), CanonicalJson.EMPTY.with("month", month.toString()), 1)));
     }
 }

@@ -38,17 +38,29 @@ public class PublicLicences {
     private final Databases databases;
     private final Organisations organisations;
     private final Clock clock;
+    private final CustomerQueries customerQueries;
+    private final LicencePlanRepository licencePlanRepository;
+    private final CertifiedOwnKey certifiedOwnKey;
 
     @Inject
-    PublicLicences(Databases databases, Organisations organisations, Clock clock) {
+    PublicLicences(
+            Databases databases,
+            Organisations organisations,
+            Clock clock,
+            CustomerQueries customerQueries,
+            LicencePlanRepository licencePlanRepository,
+            CertifiedOwnKey certifiedOwnKey) {
         this.databases = databases;
         this.organisations = organisations;
         this.clock = clock;
+        this.customerQueries = customerQueries;
+        this.licencePlanRepository = licencePlanRepository;
+        this.certifiedOwnKey = certifiedOwnKey;
     }
 
     /** What the operators offer, the smallest first. */
     public List<LicencePlan> plans() {
-        return databases.readControl(LicencePlan::all);
+        return databases.readOnlyControl(licencePlanRepository::all);
     }
 
     /** Newest brands first; pages are counted from 0. */
@@ -73,7 +85,7 @@ public class PublicLicences {
     }
 
     private LicensedBrand licensed(Organisation brand) {
-        LicenceBalance balance = databases.read(brand.id(), session -> LicenceBalance.read(session, clock.millis()));
+        LicenceBalance balance = databases.readOnly(brand.id(), () -> customerQueries.licenceBalance(clock.millis()));
         return new LicensedBrand(
                 brand.name(),
                 brand.domain(),
@@ -84,6 +96,6 @@ public class PublicLicences {
                         .mapToLong(LicenceBalance.HeldLicence::issued)
                         .sum(),
                 balance.until(),
-                databases.read(brand.id(), session -> new CertifiedOwnKey(session).at(clock.millis())));
+                databases.readOnly(brand.id(), () -> certifiedOwnKey.at(clock.millis())));
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.governance.customer;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -23,13 +23,32 @@ public class ReadingCustomers {
     private final Organisations organisations;
     private final CurrentUser user;
     private final Clock clock;
+    private final CustomerQueries customerQueries;
+    private final CustomerStateRepository customerStateRepository;
+    private final LicencePlanRepository licencePlanRepository;
+    private final LicenceRequestRepository licenceRequestRepository;
+    private final SuspensionQueries suspensionQueries;
 
     @Inject
-    ReadingCustomers(Databases databases, Organisations organisations, CurrentUser user, Clock clock) {
+    ReadingCustomers(
+            Databases databases,
+            Organisations organisations,
+            CurrentUser user,
+            Clock clock,
+            CustomerQueries customerQueries,
+            CustomerStateRepository customerStateRepository,
+            LicencePlanRepository licencePlanRepository,
+            LicenceRequestRepository licenceRequestRepository,
+            SuspensionQueries suspensionQueries) {
         this.databases = databases;
         this.organisations = organisations;
         this.user = user;
         this.clock = clock;
+        this.customerQueries = customerQueries;
+        this.customerStateRepository = customerStateRepository;
+        this.licencePlanRepository = licencePlanRepository;
+        this.licenceRequestRepository = licenceRequestRepository;
+        this.suspensionQueries = suspensionQueries;
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
@@ -39,13 +58,14 @@ public class ReadingCustomers {
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public MonthlyUsage ownUsage(YearMonth month) {
-        List<String> granted = databases.readControl(control -> MonthlyUsage.licencesGrantedIn(control, month));
-        return databases.of(user.required().organisation(), session -> MonthlyUsage.read(session, month, granted));
+        List<String> granted = databases.readOnlyControl(() -> customerQueries.licencesGrantedIn(month));
+        return databases.inTransaction(
+                user.required().organisation(), () -> customerQueries.monthlyUsage(month, granted));
     }
 
     /** The brands that have not left, by name. */
     public List<CustomerAccount> all() {
-        return databases.withoutCountingAsUse(() -> databases.readControl(CustomerStateRepository::brands).stream()
+        return databases.withoutCountingAsUse(() -> databases.readOnlyControl(customerStateRepository::brands).stream()
                 .filter(brand -> !brand.ended())
                 .map(brand -> read(brand.id(), brand.name()))
                 .toList());
@@ -63,22 +83,22 @@ public class ReadingCustomers {
 
     /** The oldest first. */
     public List<OpenLicenceRequest> requests() {
-        return databases.readControl(control -> OpenLicenceRequest.all(control, clock.millis()));
+        return databases.readOnlyControl(() -> licenceRequestRepository.all(clock.millis()));
     }
 
     private CustomerAccount read(OrganisationId brand, String name) {
         long now = clock.millis();
-        Optional<LicencePlan> plan = databases.readControl(control -> LicencePlan.of(control, brand));
+        Optional<LicencePlan> plan = databases.readOnlyControl(() -> licencePlanRepository.ofBrand(brand));
         Optional<OpenLicenceRequest> request =
-                databases.readControl(control -> OpenLicenceRequest.of(control, brand, now));
-        return databases.read(
+                databases.readOnlyControl(() -> licenceRequestRepository.ofBrand(brand, now));
+        return databases.readOnly(
                 brand,
-                session -> new CustomerAccount(
+                () -> new CustomerAccount(
                         brand.value(),
                         name,
-                        LicenceBalance.read(session, now),
+                        customerQueries.licenceBalance(now),
                         plan,
                         request,
-                        Suspension.find(session)));
+                        suspensionQueries.find()));
     }
 }

@@ -18,12 +18,21 @@ public class RequestingLicences {
     private final UnitOfWork unitOfWork;
     private final ReadingCustomers customers;
     private final Events events;
+    private final LicencePlanRepository licencePlanRepository;
+    private final LicenceRequestRepository licenceRequestRepository;
 
     @Inject
-    RequestingLicences(UnitOfWork unitOfWork, ReadingCustomers customers, Events events) {
+    RequestingLicences(
+            UnitOfWork unitOfWork,
+            ReadingCustomers customers,
+            Events events,
+            LicencePlanRepository licencePlanRepository,
+            LicenceRequestRepository licenceRequestRepository) {
         this.unitOfWork = unitOfWork;
         this.customers = customers;
         this.events = events;
+        this.licencePlanRepository = licencePlanRepository;
+        this.licenceRequestRepository = licenceRequestRepository;
     }
 
     /** Asks for the plan with this id, or with "" for the brand's usual licence. Returns the faults; none if the request is open. */
@@ -31,18 +40,16 @@ public class RequestingLicences {
         SignedIn admin = unitOfWork.user();
         Optional<LicencePlan> plan = planId.isEmpty()
                 ? Optional.of(customers.own().usualLicence())
-                : unitOfWork.inControlDatabase(control -> LicencePlan.find(control, planId));
+                : unitOfWork.inControlDatabase(() -> licencePlanRepository.find(planId));
         if (plan.isEmpty()) {
             return List.of(FieldFault.of("plan", "plans.unknown"));
         }
-        if (!unitOfWork.inControlDatabase(control ->
-                OpenLicenceRequest.open(control, admin.organisation(), plan.get(), admin, unitOfWork.now()))) {
+        if (!unitOfWork.inControlDatabase(
+                () -> licenceRequestRepository.open(admin.organisation(), plan.get(), admin, unitOfWork.now()))) {
             return List.of(FieldFault.of("", "licence.asked-already"));
         }
-        return unitOfWork.inOwnDatabase(session -> {
-            events.publish(
-                    session,
-                    CustomerNews.toOperators(unitOfWork.newId(), "licence.requested", admin.organisationName()));
+        return unitOfWork.inTransaction(() -> {
+            events.publish(CustomerNews.toOperators(unitOfWork.newId(), "licence.requested", admin.organisationName()));
             return List.of();
         });
     }

@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
@@ -23,12 +24,14 @@ public class SuspendingCustomers {
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
     private final Events events;
+    private final SuspensionQueries suspensionQueries;
 
     @Inject
-    SuspendingCustomers(UnitOfWork unitOfWork, SecurityLog log, Events events) {
+    SuspendingCustomers(UnitOfWork unitOfWork, SecurityLog log, Events events, SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.events = events;
+        this.suspensionQueries = suspensionQueries;
     }
 
     /** Returns the faults. For a suspended brand it changes only the reason. */
@@ -36,15 +39,12 @@ public class SuspendingCustomers {
         Caller.requireRecentFactor();
         List<FieldFault> faults = faultsOfReason(reason);
         if (faults.isEmpty()) {
-            unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), session -> {
-                new Suspension(
-                                Suspension.find(session).map(Suspension::since).orElseGet(unitOfWork::now),
-                                reason.strip())
-                        .store(session);
-                log.record(session, unitOfWork.user(), SecurityEvent.Kind.SUSPENDED, reason.strip());
-                events.publish(session, CustomerNews.toBrand(unitOfWork.newId(), "customer.suspended", reason.strip()));
-                events.publish(
-                        session, CustomerNews.toOperators(unitOfWork.newId(), "customers.suspended", customer.name()));
+            unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
+                suspensionQueries.store(new Suspension(
+                        suspensionQueries.find().map(Suspension::since).orElseGet(unitOfWork::now), reason.strip()));
+                log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.SUSPENDED, reason.strip());
+                events.publish(CustomerNews.toBrand(unitOfWork.newId(), "customer.suspended", reason.strip()));
+                events.publish(CustomerNews.toOperators(unitOfWork.newId(), "customers.suspended", customer.name()));
                 return true;
             });
             log.record(unitOfWork.user(), SecurityEvent.Kind.SUSPENDED, customer.name());
@@ -56,12 +56,11 @@ public class SuspendingCustomers {
     public void resume(CustomerAccount customer) {
         Caller.requireRecentFactor();
         if (customer.suspension().isPresent()) {
-            unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), session -> {
-                Suspension.lift(session);
-                log.record(session, unitOfWork.user(), SecurityEvent.Kind.RESUMED, "");
-                events.publish(session, CustomerNews.toBrand(unitOfWork.newId(), "customer.resumed", ""));
-                events.publish(
-                        session, CustomerNews.toOperators(unitOfWork.newId(), "customers.resumed", customer.name()));
+            unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
+                suspensionQueries.lift();
+                log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.RESUMED, "");
+                events.publish(CustomerNews.toBrand(unitOfWork.newId(), "customer.resumed", ""));
+                events.publish(CustomerNews.toOperators(unitOfWork.newId(), "customers.resumed", customer.name()));
                 return true;
             });
             log.record(unitOfWork.user(), SecurityEvent.Kind.RESUMED, customer.name());

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.SecretResult;
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.Cursor;
@@ -20,7 +20,6 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** The job that writes the file for invoices: CSV with one row for each brand. */
 @ApplicationScoped
@@ -34,12 +33,27 @@ class WritingUsageFile implements JobHandler {
     private final Databases databases;
     private final ProjectionProgress progress;
     private final ReadModelQueries readModelQueries;
+    private final CustomerQueries customerQueries;
+    private final CustomerStateRepository customerStateRepository;
+    private final LicencePlanRepository licencePlanRepository;
+    private final SuspensionQueries suspensionQueries;
 
     @Inject
-    WritingUsageFile(Databases databases, ProjectionProgress progress, ReadModelQueries readModelQueries) {
+    WritingUsageFile(
+            Databases databases,
+            ProjectionProgress progress,
+            ReadModelQueries readModelQueries,
+            CustomerQueries customerQueries,
+            CustomerStateRepository customerStateRepository,
+            LicencePlanRepository licencePlanRepository,
+            SuspensionQueries suspensionQueries) {
         this.databases = databases;
         this.progress = progress;
         this.readModelQueries = readModelQueries;
+        this.customerQueries = customerQueries;
+        this.customerStateRepository = customerStateRepository;
+        this.licencePlanRepository = licencePlanRepository;
+        this.suspensionQueries = suspensionQueries;
     }
 
     @Override
@@ -50,8 +64,8 @@ class WritingUsageFile implements JobHandler {
     @Override
     public JobResult run(JobRun run) throws IOException {
         YearMonth month = YearMonth.parse(run.parameters().text("month"));
-        List<String> granted = databases.readControl(control -> MonthlyUsage.licencesGrantedIn(control, month));
-        List<CustomerStateRepository.BrandRow> brands = databases.readControl(CustomerStateRepository::brands);
+        List<String> granted = databases.readOnlyControl(() -> customerQueries.licencesGrantedIn(month));
+        List<CustomerStateRepository.BrandRow> brands = databases.readOnlyControl(customerStateRepository::brands);
         SecretResult result = new SecretResult(run);
         try (Writer out = new OutputStreamWriter(result.open(), StandardCharsets.UTF_8)) {
             out.write(HEADER);
@@ -68,11 +82,11 @@ class WritingUsageFile implements JobHandler {
     }
 
     private String line(CustomerStateRepository.BrandRow brand, YearMonth month, List<String> granted) {
-        Optional<LicencePlan> plan = databases.readControl(control -> LicencePlan.of(control, brand.id()));
+        Optional<LicencePlan> plan = databases.readOnlyControl(() -> licencePlanRepository.ofBrand(brand.id()));
         long dueHeight = progress.of(brand.id()).dueHeight();
-        return databases.of(brand.id(), session -> {
-            MonthlyUsage usage = MonthlyUsage.read(session, month, granted);
-            Cursor cursor = readModelQueries.cursor(session);
+        return databases.inTransaction(brand.id(), () -> {
+            MonthlyUsage usage = customerQueries.monthlyUsage(month, granted);
+            Cursor cursor = readModelQueries.cursor();
             boolean behind =
                     cursor.height() < dueHeight && cursor.blockTime() < MonthlyUsage.start(month.plusMonths(1));
             return CsvLine.of(Stream.<Object>of(
@@ -86,16 +100,16 @@ class WritingUsageFile implements JobHandler {
                             usage.records(),
                             usage.checks(),
                             usage.storedBytes(),
-                            behind ? "incomplete" : status(session, brand))
+                            behind ? "incomplete" : status(brand))
                     .map(Object::toString)
                     .toList());
         });
     }
 
-    private static String status(Session session, CustomerStateRepository.BrandRow brand) {
+    private String status(CustomerStateRepository.BrandRow brand) {
         if (brand.ended()) {
             return "left";
         }
-        return Suspension.isInForce(session) ? "suspended" : "active";
+        return suspensionQueries.isInForce() ? "suspended" : "active";
     }
 }

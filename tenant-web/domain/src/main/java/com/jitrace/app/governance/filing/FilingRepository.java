@@ -27,21 +27,23 @@ class FilingRepository {
 
     private final Databases databases;
     private final ControlSnapshot<ByDomain> stored;
+    private final Session session;
 
     @Inject
-    FilingRepository(Databases databases, Clock clock) {
+    FilingRepository(Databases databases, Clock clock, Session session) {
         this.databases = databases;
-        this.stored = new ControlSnapshot<>(databases, clock, new ByDomain(Map.of(), Map.of()), FilingRepository::read);
+        this.stored = new ControlSnapshot<>(databases, clock, new ByDomain(Map.of(), Map.of()), this::read);
+        this.session = session;
     }
 
-    private static ByDomain read(Session control) {
+    private ByDomain read() {
         return new ByDomain(
                 Sql.of("SELECT domain, company, registration_number, icp, police, blockchain FROM domain_filing")
-                        .list(control, FilingRow.class)
+                        .list(session, FilingRow.class)
                         .stream()
                         .collect(Collectors.toUnmodifiableMap(FilingRow::domain, FilingRow::filing)),
                 Sql.of("SELECT domain, name, content FROM verification_file ORDER BY name")
-                        .list(control, FileRow.class)
+                        .list(session, FileRow.class)
                         .stream()
                         .collect(Collectors.groupingBy(
                                 FileRow::domain,
@@ -89,8 +91,8 @@ class FilingRepository {
     }
 
     private void change(Sql statement) {
-        databases.control(control -> {
-            statement.execute(control);
+        databases.inControlTransaction(() -> {
+            statement.execute(session);
             return true;
         });
         refresh();

@@ -7,7 +7,6 @@ import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.ControlSnapshot;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
@@ -17,7 +16,6 @@ import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Lets operators write the legal pages, and anybody read them. They are stored in the control database, so all web nodes and backups have them. */
 @ApplicationScoped
@@ -28,19 +26,26 @@ public class PublishingLegalPages {
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
     private final ControlSnapshot<List<LegalText>> published;
+    private final LegalPageRepository legalPageRepository;
 
     @Inject
-    PublishingLegalPages(Databases databases, UnitOfWork unitOfWork, SecurityLog log, Clock clock) {
+    PublishingLegalPages(
+            Databases databases,
+            UnitOfWork unitOfWork,
+            SecurityLog log,
+            Clock clock,
+            LegalPageRepository legalPageRepository) {
         this.databases = databases;
         this.unitOfWork = unitOfWork;
         this.log = log;
-        this.published = new ControlSnapshot<>(databases, clock, List.of(), PublishingLegalPages::read);
+        this.published = new ControlSnapshot<>(databases, clock, List.of(), legalPageRepository::all);
+        this.legalPageRepository = legalPageRepository;
     }
 
     /** As stored now, for editing. */
     @Allowed(Role.OPERATOR)
     public List<LegalText> all() {
-        return databases.readControl(PublishingLegalPages::read);
+        return databases.readOnlyControl(legalPageRepository::all);
     }
 
     /** Those that exist in any language. */
@@ -63,28 +68,13 @@ public class PublishingLegalPages {
         if (content.length() > CONTENT_CHARACTERS_MAX) {
             return List.of(FieldFault.of("content", "legal.too-long", CONTENT_CHARACTERS_MAX));
         }
-        Sql change = content.isEmpty()
-                ? Sql.of("DELETE FROM legal_page WHERE kind = ? AND language = ?", kind.name(), language.tag())
-                : Sql.of(
-                        "REPLACE INTO legal_page (kind, language, content, changed_at) VALUES (?)",
-                        List.of(kind.name(), language.tag(), content, unitOfWork.now()));
-        databases.control(control -> {
-            change.execute(control);
+
+        databases.inControlTransaction(() -> {
+            legalPageRepository.storeOrDelete(content, kind, language, unitOfWork.now());
             return true;
         });
         published.refresh();
         log.record(unitOfWork.user(), SecurityEvent.Kind.LEGAL_PAGE, kind.id() + " " + language.tag());
         return List.of();
-    }
-
-    private static List<LegalText> read(Session control) {
-        return Sql.of("SELECT kind, language, content, changed_at FROM legal_page ORDER BY kind, language")
-                .list(
-                        control,
-                        row -> new LegalText(
-                                LegalKind.valueOf(row.getString(1)),
-                                Language.named(row.getString(2)).orElseThrow(),
-                                row.getString(3),
-                                row.getLong(4)));
     }
 }

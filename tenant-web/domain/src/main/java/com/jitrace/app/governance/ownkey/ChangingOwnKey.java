@@ -41,15 +41,22 @@ public class ChangingOwnKey {
     private final HeldDecisions held;
     private final ChainRules rules;
     private final SecurityLog log;
+    private final CertifiedOwnKey certifiedOwnKey;
 
     @Inject
     ChangingOwnKey(
-            UnitOfWork unitOfWork, Organisations organisations, HeldDecisions held, ChainRules rules, SecurityLog log) {
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            HeldDecisions held,
+            ChainRules rules,
+            SecurityLog log,
+            CertifiedOwnKey certifiedOwnKey) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.held = held;
         this.rules = rules;
         this.log = log;
+        this.certifiedOwnKey = certifiedOwnKey;
     }
 
     public String brandParty() {
@@ -57,7 +64,7 @@ public class ChangingOwnKey {
     }
 
     public OwnKey current() {
-        return unitOfWork.inOwnDatabase(session -> new CertifiedOwnKey(session).at(unitOfWork.now()));
+        return unitOfWork.inTransaction(() -> certifiedOwnKey.at(unitOfWork.now()));
     }
 
     /** Registers the first key, or asks to replace the present one. */
@@ -97,13 +104,12 @@ public class ChangingOwnKey {
             return new NotChanged("", "ownkey.none");
         }
         OwnKeyChange change = new OwnKeyChange(brandParty(), next, before.seq() + 1, lost);
-        return unitOfWork.inOwnDatabase(session -> {
-            Optional<Long> submission = held.addKeyChange(session, unitOfWork.user(), change);
+        return unitOfWork.inTransaction(() -> {
+            Optional<Long> submission = held.addKeyChange(unitOfWork.user(), change);
             if (submission.isEmpty()) {
                 return new NotChanged("", "ownkey.busy");
             }
-            log.record(
-                    session,
+            log.recordInTransaction(
                     unitOfWork.user(),
                     lost ? SecurityEvent.Kind.OWN_KEY_LOST : SecurityEvent.Kind.OWN_KEY_CHANGE,
                     next.orElse(""));

@@ -4,17 +4,14 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.HeldDecisions;
 import com.jitrace.app.sync.outbox.HeldDecisions.HeldDecision;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.Countersign;
-import com.jitrace.chain.entry.Issue;
 import com.jitrace.chain.entry.Limits;
-import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.merkle.Tag;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,10 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.hibernate.Session;
+import java.util.function.Function;
 
 /** Lists what waits for the signed-in brand's own key, and takes a signature or a refusal for each. */
 @ApplicationScoped
@@ -56,30 +50,43 @@ public class CountersigningDecisions {
     private final HeldDecisions held;
     private final ChainGateway chain;
     private final SecurityLog log;
+    private final OwnKeyQueries ownKeyQueries;
+    private final OutboxRepository outboxRepository;
+    private final CertifiedOwnKey certifiedOwnKey;
 
     @Inject
-    CountersigningDecisions(UnitOfWork unitOfWork, HeldDecisions held, ChainGateway chain, SecurityLog log) {
+    CountersigningDecisions(
+            UnitOfWork unitOfWork,
+            HeldDecisions held,
+            ChainGateway chain,
+            SecurityLog log,
+            OwnKeyQueries ownKeyQueries,
+            OutboxRepository outboxRepository,
+            CertifiedOwnKey certifiedOwnKey) {
         this.unitOfWork = unitOfWork;
         this.held = held;
         this.chain = chain;
         this.log = log;
+        this.ownKeyQueries = ownKeyQueries;
+        this.outboxRepository = outboxRepository;
+        this.certifiedOwnKey = certifiedOwnKey;
     }
 
     public long count() {
-        return unitOfWork.inOwnDatabase(held::count);
+        return unitOfWork.inTransaction(outboxRepository::countHeld);
     }
 
     /** A change of the key, then the oldest. */
     public List<SigningRequest> waiting() {
         long notAfter = unitOfWork.now() + SIGNATURE_VALID.toMillis();
-        return unitOfWork.inOwnDatabase(session -> held.first(session, LISTED_REQUESTS_MAX).stream()
+        return unitOfWork.inTransaction(() -> outboxRepository.firstHeld(LISTED_REQUESTS_MAX).stream()
                 .map(one -> new SigningRequest(
                         one.id(),
                         one.subject(),
                         one.createdAt(),
                         notAfter,
                         message(one, notAfter),
-                        names(session, one)))
+                        ownKeyQueries.names(one)))
                 .toList());
     }
 
@@ -88,38 +95,32 @@ public class CountersigningDecisions {
         if (notAfter < unitOfWork.now() || notAfter > Limits.NUMBER_MAX) {
             return List.of(FieldFault.of("notAfter", "ownkey.expired"));
         }
-        return decide(submission, (session, decision) -> {
-            Optional<String> key =
-                    new CertifiedOwnKey(session).at(unitOfWork.now()).pub();
+        return decide(submission, decision -> {
+            Optional<String> key = certifiedOwnKey.at(unitOfWork.now()).pub();
             if (key.isEmpty() || !Signatures.verify(key.get(), message(decision, notAfter), signature)) {
                 return List.of(FieldFault.of("signature", "ownkey.signature-bad"));
             }
-            held.resume(session, decision, new Countersign(decision.partyId(), notAfter, signature));
-            log.record(
-                    session,
-                    unitOfWork.user(),
-                    SecurityEvent.Kind.OWN_KEY_SIGNED,
-                    decision.subject() + " " + submission);
+            held.resume(decision, new Countersign(decision.partyId(), notAfter, signature));
+            log.recordInTransaction(
+                    unitOfWork.user(), SecurityEvent.Kind.OWN_KEY_SIGNED, decision.subject() + " " + submission);
             return List.of();
         });
     }
 
     /** Returns the faults. Declining needs no key. */
     public List<FieldFault> decline(long submission) {
-        return decide(submission, (session, decision) -> {
-            held.decline(session, decision);
-            log.record(
-                    session,
-                    unitOfWork.user(),
-                    SecurityEvent.Kind.OWN_KEY_DECLINED,
-                    decision.subject() + " " + submission);
+        return decide(submission, decision -> {
+            held.decline(decision);
+            log.recordInTransaction(
+                    unitOfWork.user(), SecurityEvent.Kind.OWN_KEY_DECLINED, decision.subject() + " " + submission);
             return List.of();
         });
     }
 
-    private List<FieldFault> decide(long submission, BiFunction<Session, HeldDecision, List<FieldFault>> work) {
-        return unitOfWork.inOwnDatabase(session -> held.lock(session, submission)
-                .map(decision -> work.apply(session, decision))
+    private List<FieldFault> decide(long submission, Function<HeldDecision, List<FieldFault>> work) {
+        return unitOfWork.inTransaction(() -> outboxRepository
+                .lockHeld(submission)
+                .map(decision -> work.apply(decision))
                 .orElse(NOT_WAITING));
     }
 
@@ -127,26 +128,5 @@ public class CountersigningDecisions {
         byte[] content =
                 Countersign.signed(chain.genesis().chainId(), decision.partyId(), decision.statements(), notAfter);
         return new String(Tag.COUNTERSIGN.before(content), StandardCharsets.UTF_8);
-    }
-
-    private static Map<String, String> names(Session session, HeldDecision decision) {
-        List<String> ids = decision.statements().stream()
-                .flatMap(CountersigningDecisions::namedIds)
-                .toList();
-        return Sql.of(
-                        "SELECT id, name FROM product WHERE id IN (?) UNION SELECT party_id, name FROM partner WHERE party_id IN (?)",
-                        ids,
-                        ids)
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-    }
-
-    private static Stream<String> namedIds(Statement statement) {
-        return switch (statement) {
-            case Issue issue -> Stream.of(issue.product());
-            case Authorise grant -> Stream.concat(Stream.of(grant.to()), grant.products().stream());
-            default -> Stream.empty();
-        };
     }
 }

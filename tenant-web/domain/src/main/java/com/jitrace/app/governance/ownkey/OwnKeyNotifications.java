@@ -7,10 +7,12 @@ import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.HeldDecisions;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.SubmissionHeld;
 import com.jitrace.chain.entry.OwnKeyChange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
 import java.time.Duration;
 
 /** Tells a brand's administrators what waits for their key, and each change of it that the chain certifies, whoever made it. */
@@ -22,6 +24,13 @@ class OwnKeyNotifications {
     /** Requests that follow each other so closely, as those of a file of partners do, share a notification. */
     private static final Duration SERIES_GAP = Duration.ofMinutes(1);
 
+    private final OutboxRepository outboxRepository;
+
+    @Inject
+    OwnKeyNotifications(OutboxRepository outboxRepository) {
+        this.outboxRepository = outboxRepository;
+    }
+
     @Produces
     Subscriber notifier(Notifying notifying, Databases databases, HeldDecisions held) {
         return new Notifier("own-key-notifications", notifying)
@@ -30,8 +39,8 @@ class OwnKeyNotifications {
                 .on(SubmissionHeld.TYPE, SubmissionHeld.class, (brand, request) -> {
                     long since = request.heldAt() - SERIES_GAP.toMillis();
                     return message("ownkey.waiting")
-                            .onlyIf(!databases.read(
-                                    brand, session -> held.anyBefore(session, request.submission(), since)));
+                            .onlyIf(!databases.readOnly(
+                                    brand, () -> outboxRepository.anyHeldBefore(request.submission(), since)));
                 });
     }
 

@@ -6,34 +6,42 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.outbox.HeldDecisions;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
 import com.jitrace.chain.entry.OwnKey;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Sends the decisions that still wait for an own key which was given up or has lapsed. */
 @ApplicationScoped
 class ResumingDecisions implements Chore, Subscriber {
     private final UnitOfWork unitOfWork;
     private final HeldDecisions held;
+    private final OutboxRepository outboxRepository;
+    private final CertifiedOwnKey certifiedOwnKey;
 
     @Inject
-    ResumingDecisions(UnitOfWork unitOfWork, HeldDecisions held) {
+    ResumingDecisions(
+            UnitOfWork unitOfWork,
+            HeldDecisions held,
+            OutboxRepository outboxRepository,
+            CertifiedOwnKey certifiedOwnKey) {
         this.unitOfWork = unitOfWork;
         this.held = held;
+        this.outboxRepository = outboxRepository;
+        this.certifiedOwnKey = certifiedOwnKey;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> dueAt(session, look.now());
+        return look -> dueAt(look.now());
     }
 
-    private long dueAt(Session session, long now) {
-        OwnKey key = new CertifiedOwnKey(session).at(now);
+    private long dueAt(long now) {
+        OwnKey key = certifiedOwnKey.at(now);
         // a read model that is being rebuilt may not know of the key yet
-        if (key.equals(OwnKey.NONE) || held.count(session) == 0) {
+        if (key.equals(OwnKey.NONE) || outboxRepository.countHeld() == 0) {
             return NEVER;
         }
         return key.pub().isEmpty() ? now : key.lapses().orElse(NEVER);
@@ -41,10 +49,10 @@ class ResumingDecisions implements Chore, Subscriber {
 
     @Override
     public void run(OrganisationId organisation) {
-        unitOfWork.inDatabaseOf(organisation, session -> {
+        unitOfWork.inDatabaseOf(organisation, () -> {
             long now = unitOfWork.now();
-            if (dueAt(session, now) <= now) {
-                held.resumeAll(session);
+            if (dueAt(now) <= now) {
+                held.resumeAll();
             }
             return true;
         });

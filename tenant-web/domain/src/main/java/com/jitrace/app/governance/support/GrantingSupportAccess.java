@@ -18,6 +18,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.hibernate.Session;
 
 /** Lets a brand's administrator grant and end support access. */
 @ApplicationScoped
@@ -29,18 +30,28 @@ public class GrantingSupportAccess {
     private final Team team;
     private final SecurityLog log;
     private final Events events;
+    private final Session session;
+    private final SupportGrantRepository supportGrantRepository;
 
     @Inject
-    GrantingSupportAccess(UnitOfWork unitOfWork, Team team, SecurityLog log, Events events) {
+    GrantingSupportAccess(
+            UnitOfWork unitOfWork,
+            Team team,
+            SecurityLog log,
+            Events events,
+            Session session,
+            SupportGrantRepository supportGrantRepository) {
         this.unitOfWork = unitOfWork;
         this.team = team;
         this.log = log;
         this.events = events;
+        this.session = session;
+        this.supportGrantRepository = supportGrantRepository;
     }
 
     public Optional<SupportGrant> inForce() {
         return unitOfWork.inControlDatabase(
-                control -> SupportGrant.inForce(control, unitOfWork.user().organisationId(), unitOfWork.now()));
+                () -> supportGrantRepository.inForce(unitOfWork.user().organisationId(), unitOfWork.now()));
     }
 
     /** Replaces an earlier grant. Returns the faults. */
@@ -58,10 +69,9 @@ public class GrantingSupportAccess {
                 Caller.current().keyLine(),
                 until,
                 admin.accountId()));
-        return unitOfWork.inOwnDatabase(session -> {
-            events.publish(session, CustomerNews.toBrand(unitOfWork.newId(), "security.support", Minute.of(until)));
-            events.publish(
-                    session, CustomerNews.toOperators(unitOfWork.newId(), "support.granted", admin.organisationName()));
+        return unitOfWork.inTransaction(() -> {
+            events.publish(CustomerNews.toBrand(unitOfWork.newId(), "security.support", Minute.of(until)));
+            events.publish(CustomerNews.toOperators(unitOfWork.newId(), "support.granted", admin.organisationName()));
             return List.of();
         });
     }
@@ -77,8 +87,8 @@ public class GrantingSupportAccess {
     }
 
     private void execute(Sql change) {
-        unitOfWork.inControlDatabase(control -> {
-            change.execute(control);
+        unitOfWork.inControlDatabase(() -> {
+            change.execute(session);
             return true;
         });
     }

@@ -32,17 +32,24 @@ public class UsingSupportAccess {
     private final CurrentUser user;
     private final SecurityLog log;
     private final Clock clock;
+    private final SupportGrantRepository supportGrantRepository;
 
     @Inject
-    UsingSupportAccess(Databases databases, CurrentUser user, SecurityLog log, Clock clock) {
+    UsingSupportAccess(
+            Databases databases,
+            CurrentUser user,
+            SecurityLog log,
+            Clock clock,
+            SupportGrantRepository supportGrantRepository) {
         this.databases = databases;
         this.user = user;
         this.log = log;
         this.clock = clock;
+        this.supportGrantRepository = supportGrantRepository;
     }
 
     public Optional<SupportGrant> grantOf(String brand) {
-        return databases.readControl(control -> SupportGrant.inForce(control, brand, clock.millis()));
+        return databases.readOnlyControl(() -> supportGrantRepository.inForce(brand, clock.millis()));
     }
 
     /** Writes the path into the brand's security log and changes the request's user; empty, and nothing is changed, without a grant. */

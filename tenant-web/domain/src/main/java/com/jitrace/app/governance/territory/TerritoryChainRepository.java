@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -31,36 +32,46 @@ class TerritoryChainRepository {
     private final Commitments commitments;
     private final ReadModelQueries readModelQueries;
     private final ChainRules rules;
+    private final TerritoryQueries territoryQueries;
+    private final OpeningRepository openingRepository;
 
     @Inject
     TerritoryChainRepository(
-            Session session, Outbox outbox, Commitments commitments, ReadModelQueries readModelQueries, ChainRules rules) {
+            Session session,
+            Outbox outbox,
+            Commitments commitments,
+            ReadModelQueries readModelQueries,
+            ChainRules rules,
+            TerritoryQueries territoryQueries,
+            OpeningRepository openingRepository) {
         this.session = session;
         this.outbox = outbox;
         this.commitments = commitments;
         this.readModelQueries = readModelQueries;
         this.rules = rules;
+        this.territoryQueries = territoryQueries;
+        this.openingRepository = openingRepository;
     }
 
     List<CertifiedAuthorisation> authorisationsOf(String party) {
-        return readModelQueries.authorisationsOf(session, party);
+        return readModelQueries.authorisationsOf(party);
     }
 
     Map<String, PartnerTerritory> territories() {
-        return TerritoryQueries.byParty(session, readModelQueries.authorisations(session));
+        return territoryQueries.byParty(readModelQueries.authorisations());
     }
 
     boolean isPassedOn(String authorisation, long now) {
-        return readModelQueries.authorisations(session).stream()
+        return readModelQueries.authorisations().stream()
                 .anyMatch(one -> one.parent().equals(authorisation) && one.lasts(now));
     }
 
     long authorise(Party brand, SignedIn by, Authorise authorisation) {
-        return outbox.add(session, brand.organisation(), brand.id(), "authorise", by, List.of(authorisation));
+        return outbox.add(brand.organisation(), brand.id(), "authorise", by, List.of(authorisation));
     }
 
     void revoke(Party brand, String authorisation) {
-        outbox.addAgain(session, brand.organisation(), brand.id(), new Revoke(authorisation));
+        outbox.addAgain(brand.organisation(), brand.id(), new Revoke(authorisation));
     }
 
     /** Empty before rules 4. The note is a decision of its own, because a brand's own key signs nothing that its browser cannot show. */
@@ -77,12 +88,11 @@ class TerritoryChainRepository {
                         .with("t", "territory")
                         .with("to", row.party())))
                 .toList();
-        Opening.insertMissing(session, openings);
+        openingRepository.insertMissing(openings);
         List<String> noted = openings.stream().map(Opening::commitment).toList();
         return Optional.of(new Anchor(
                 noted,
                 outbox.addAgain(
-                        session,
                         brand.organisation(),
                         brand.id(),
                         noted.stream().<Statement>map(Note::new).toList())));

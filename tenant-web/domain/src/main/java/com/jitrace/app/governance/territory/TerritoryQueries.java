@@ -20,40 +20,43 @@ public class TerritoryQueries {
             "territory");
 
     private final QueryCache cache;
+    private final Session session;
+    private final TerritoryRepository territoryRepository;
 
     @Inject
-    TerritoryQueries(QueryCache cache) {
+    TerritoryQueries(QueryCache cache, Session session, TerritoryRepository territoryRepository) {
         this.cache = cache;
+        this.session = session;
+        this.territoryRepository = territoryRepository;
     }
 
     /** Empty for a party that was never authorised. */
-    public static PartnerTerritory of(Session session, String party) {
+    public PartnerTerritory of(String party) {
         return PartnerTerritory.of(
                 session.createQuery(
                                 "from CertifiedAuthorisation a where a.toParty = :party", CertifiedAuthorisation.class)
                         .setParameter("party", party)
                         .list(),
-                new TerritoryRepository(session).of(party));
+                territoryRepository.of(party));
     }
 
     /** The same under these of its authorisations. */
-    public static PartnerTerritory of(Session session, String party, List<CertifiedAuthorisation> authorisations) {
-        return PartnerTerritory.of(authorisations, new TerritoryRepository(session).of(party));
+    public PartnerTerritory of(String party, List<CertifiedAuthorisation> authorisations) {
+        return PartnerTerritory.of(authorisations, territoryRepository.of(party));
     }
 
     /** The same from the cache, for a caller that has the party's authorisations. */
-    public PartnerTerritory cached(Session session, String party, List<CertifiedAuthorisation> authorisations) {
+    public PartnerTerritory cached(String party, List<CertifiedAuthorisation> authorisations) {
         return PartnerTerritory.of(
-                authorisations,
-                cache.get(session, OF_PARTY, List.of(party), () -> new TerritoryRepository(session).of(party)));
+                authorisations, cache.get(OF_PARTY, List.of(party), () -> territoryRepository.of(party)));
     }
 
     /** The territories of all who have one of these authorisations, by party. */
-    public static Map<String, PartnerTerritory> byParty(Session session, List<CertifiedAuthorisation> authorisations) {
+    public Map<String, PartnerTerritory> byParty(List<CertifiedAuthorisation> authorisations) {
         Map<String, List<CertifiedAuthorisation>> given =
                 authorisations.stream().collect(Collectors.groupingBy(CertifiedAuthorisation::toParty));
-        Map<String, List<TerritoryRow>> rows = new TerritoryRepository(session)
-                .of(given.keySet()).stream().collect(Collectors.groupingBy(TerritoryRow::party));
+        Map<String, List<TerritoryRow>> rows =
+                territoryRepository.of(given.keySet()).stream().collect(Collectors.groupingBy(TerritoryRow::party));
         return given.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey,

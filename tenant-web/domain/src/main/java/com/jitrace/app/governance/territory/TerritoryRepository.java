@@ -54,9 +54,8 @@ class TerritoryRepository {
 
     /** When the next replaced authorisations are due to be revoked. */
     Chore.Schedule revocationSchedule() {
-        return (open, look) -> Sql.of(
-                        "SELECT COALESCE(MIN(revoke_at), ?) FROM territory WHERE revoke_at > 0", Chore.NEVER)
-                .number(open);
+        return look -> Sql.of("SELECT COALESCE(MIN(revoke_at), ?) FROM territory WHERE revoke_at > 0", Chore.NEVER)
+                .number(session);
     }
 
     /** The rows whose replaced authorisations are due to be revoked; each is returned once. */

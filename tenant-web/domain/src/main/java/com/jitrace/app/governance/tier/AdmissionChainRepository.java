@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.partner.WorkshopAdmitted;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
@@ -40,6 +41,8 @@ class AdmissionChainRepository {
     private final Outbox outbox;
     private final Events events;
     private final SecurityLog log;
+    private final OpeningRepository openingRepository;
+    private final CertifiedOwnKey certifiedOwnKey;
 
     @Inject
     AdmissionChainRepository(
@@ -48,19 +51,23 @@ class AdmissionChainRepository {
             Commitments commitments,
             Outbox outbox,
             Events events,
-            SecurityLog log) {
+            SecurityLog log,
+            OpeningRepository openingRepository,
+            CertifiedOwnKey certifiedOwnKey) {
         this.unitOfWork = unitOfWork;
         this.session = session;
         this.commitments = commitments;
         this.outbox = outbox;
         this.events = events;
         this.log = log;
+        this.openingRepository = openingRepository;
+        this.certifiedOwnKey = certifiedOwnKey;
     }
 
     /** In a transaction on the patron's database. Returns the rows of its outbox that have the authorisations. */
     List<Long> write(Patron patron, DirectoryChange change, Map<String, AdmissionKey> keys) {
         Map<String, Admit> admissions = admissions(patron, change.added(), keys);
-        boolean held = new CertifiedOwnKey(session).at(unitOfWork.now()).pub().isPresent();
+        boolean held = certifiedOwnKey.at(unitOfWork.now()).pub().isPresent();
         List<Long> submissions = new ArrayList<>();
         for (List<Authorise> some : decisions(change.grants())) {
             List<Statement> statements = new ArrayList<>();
@@ -79,12 +86,7 @@ class AdmissionChainRepository {
     private long add(Patron patron, List<Statement> statements) {
         SignedIn who = unitOfWork.user();
         return outbox.add(
-                session,
-                who.organisation(),
-                patron.party().id(),
-                statements.getFirst().type(),
-                who,
-                statements);
+                who.organisation(), patron.party().id(), statements.getFirst().type(), who, statements);
     }
 
     private Map<String, Admit> admissions(Patron patron, List<NewPartner> added, Map<String, AdmissionKey> keys) {
@@ -103,7 +105,7 @@ class AdmissionChainRepository {
                             key.publicKey(),
                             patron.right().map(CertifiedAuthorisation::id)));
         }
-        Opening.insertMissing(session, names);
+        openingRepository.insertMissing(names);
         return admissions;
     }
 
@@ -128,11 +130,10 @@ class AdmissionChainRepository {
     private void announce(List<NewPartner> added) {
         added.stream()
                 .filter(partner -> partner.preset() == Preset.WORKSHOP)
-                .forEach(workshop -> events.publish(session, new WorkshopAdmitted(workshop.party())));
+                .forEach(workshop -> events.publish(new WorkshopAdmitted(workshop.party())));
         if (!added.isEmpty()) {
             String more = added.size() > 1 ? " + " + (added.size() - 1) : "";
-            log.record(
-                    session,
+            log.recordInTransaction(
                     unitOfWork.user(),
                     SecurityEvent.Kind.PARTNER_ADMITTED,
                     added.getFirst().entry().name() + more);

@@ -50,12 +50,12 @@ class DirectoryWriter {
     }
 
     PartnerDirectory directoryOf(Patron patron) {
-        return patron.partOf(unitOfWork.readDatabaseOf(patron.party().tenant(), session -> partners.directory()));
+        return patron.partOf(unitOfWork.readDatabaseOf(patron.party().tenant(), () -> partners.directory()));
     }
 
     /** Why a patron cannot list so many further partners. */
     Optional<FieldFault> againstListing(Patron patron, int more) {
-        return unitOfWork.readDatabaseOf(patron.party().tenant(), session -> beyondLimit(patron, more));
+        return unitOfWork.readDatabaseOf(patron.party().tenant(), () -> beyondLimit(patron, more));
     }
 
     private Optional<FieldFault> beyondLimit(Patron patron, int more) {
@@ -81,19 +81,18 @@ class DirectoryWriter {
                     .ifPresent(id -> keys.put(
                             partner.party(),
                             unitOfWork.inDatabaseOf(
-                                    id, session -> listed.addOwnKey(id, partner.party(), brand.organisation()))));
+                                    id, () -> listed.addOwnKey(id, partner.party(), brand.organisation()))));
         }
         if (patron.isBrand()) {
-            return unitOfWork.inOwnDatabase(session -> {
+            return unitOfWork.inTransaction(() -> {
                 partners.lock();
-                return run.portion(session, () -> writeOfBrand(patron, change, keys));
+                return run.portion(() -> writeOfBrand(patron, change, keys));
             });
         }
         // these rows do nothing until the entries exist, and RegisteringPartners then enters the partners in the
         // directory
-        keys.putAll(unitOfWork.inDatabaseOf(brand.organisation(), session -> prepare(brand, change)));
-        return unitOfWork.inOwnDatabase(session ->
-                run.portion(session, () -> stored(change, entries.write(patron, change, keys))));
+        keys.putAll(unitOfWork.inDatabaseOf(brand.organisation(), () -> prepare(brand, change)));
+        return unitOfWork.inTransaction(() -> run.portion(() -> stored(change, entries.write(patron, change, keys))));
     }
 
     private ListOutcome writeOfBrand(Patron brand, DirectoryChange change, Map<String, AdmissionKey> ofOrganisations) {

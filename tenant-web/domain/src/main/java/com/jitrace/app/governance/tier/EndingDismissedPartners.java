@@ -17,7 +17,6 @@ import jakarta.inject.Inject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Ends the partnerships of those who were dismissed before partnerships had a state. A migration writes an event for each partner, with its party as the key. */
 @ApplicationScoped
@@ -60,18 +59,18 @@ class EndingDismissedPartners implements Subscriber {
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
         String party = event.key();
-        if (databases.read(brand, session -> awaitsAuthorisation(session, party))) {
+        if (databases.readOnly(brand, () -> awaitsAuthorisation(party))) {
             return Result.TRY_LATER;
         }
         projector.follow(brand);
-        if (databases.read(brand, session -> wasDismissed(readModelQueries.authorisationsOf(session, party)))) {
+        if (databases.readOnly(brand, () -> wasDismissed(readModelQueries.authorisationsOf(party)))) {
             organisations.partyById(party).ifPresent(partner -> partnerships.end(partner, false));
         }
         return Result.DONE;
     }
 
-    private boolean awaitsAuthorisation(Session session, String party) {
-        return outbox.allOnTheirWay(session, List.of(), PENDING_ROWS_MAX)
+    private boolean awaitsAuthorisation(String party) {
+        return outbox.allOnTheirWay(List.of(), PENDING_ROWS_MAX)
                 .map(rows -> rows.stream()
                         .flatMap(row -> row.statements().stream())
                         .anyMatch(statement -> statement instanceof Authorise pending

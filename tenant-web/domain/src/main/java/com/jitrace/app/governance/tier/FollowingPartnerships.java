@@ -10,11 +10,10 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.EntryCertified;
-import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.RightsQueries;
 import com.jitrace.chain.entry.Revoke;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.Optional;
 import java.util.Set;
 
 /** Keeps partnerships and the chain in step: a partner's first record accepts an offer, and an authorisation that arrives after the end is revoked. */
@@ -26,13 +25,20 @@ class FollowingPartnerships implements Subscriber {
     private final Organisations organisations;
     private final Partnerships partnerships;
     private final Outbox outbox;
+    private final RightsQueries rightsQueries;
 
     @Inject
-    FollowingPartnerships(Databases databases, Organisations organisations, Partnerships partnerships, Outbox outbox) {
+    FollowingPartnerships(
+            Databases databases,
+            Organisations organisations,
+            Partnerships partnerships,
+            Outbox outbox,
+            RightsQueries rightsQueries) {
         this.databases = databases;
         this.organisations = organisations;
         this.partnerships = partnerships;
         this.outbox = outbox;
+        this.rightsQueries = rightsQueries;
     }
 
     @Override
@@ -76,11 +82,11 @@ class FollowingPartnerships implements Subscriber {
     }
 
     private void revoke(Party author, String authorisation) {
-        databases.of(
+        databases.inTransaction(
                 author.organisation(),
-                session -> Optional.ofNullable(session.find(CertifiedAuthorisation.class, authorisation))
+                () -> rightsQueries
+                        .findAuthorisation(authorisation)
                         .filter(given -> !given.revoked())
-                        .map(given -> outbox.addAgain(
-                                session, author.organisation(), author.id(), new Revoke(authorisation))));
+                        .map(given -> outbox.addAgain(author.organisation(), author.id(), new Revoke(authorisation))));
     }
 }

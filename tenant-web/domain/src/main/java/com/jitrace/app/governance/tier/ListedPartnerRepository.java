@@ -42,7 +42,7 @@ class ListedPartnerRepository {
                     one.parent(),
                     one.preset().name(),
                     one.keyId(),
-                    keyring.wrapSecret(session, brand, SEED, one.partyId(), seed)));
+                    keyring.wrapSecret(brand, SEED, one.partyId(), seed)));
         }
         Sql.insert(session, "INSERT INTO listed_partner (party_id, parent, preset, key_id, wrapped_seed)", rows, "");
         return keys;
@@ -50,7 +50,7 @@ class ListedPartnerRepository {
 
     /** For a partner with an organisation, whose own database is open. */
     AdmissionKey addOwnKey(OrganisationId partner, String party, OrganisationId brand) {
-        PartyKey key = keyring.partyKey(session, partner, party, brand);
+        PartyKey key = keyring.partyKey(partner, party, brand);
         return AdmissionKey.of(key.keyId(), key.publicKey());
     }
 
@@ -80,7 +80,7 @@ class ListedPartnerRepository {
     Optional<byte[]> seed(OrganisationId brand, String party) {
         return Sql.of("SELECT wrapped_seed FROM listed_partner WHERE party_id = ?", party)
                 .first(session, row -> row.getBytes(1))
-                .map(wrapped -> keyring.unwrapSecret(session, brand, SEED, party, wrapped));
+                .map(wrapped -> keyring.unwrapSecret(brand, SEED, party, wrapped));
     }
 
     boolean remove(String party) {

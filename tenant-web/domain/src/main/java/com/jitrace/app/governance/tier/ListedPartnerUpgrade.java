@@ -59,8 +59,8 @@ class ListedPartnerUpgrade {
                 .flatMap(id -> databases
                         .inTransaction(brand, () -> listed.seed(brand, party))
                         .map(seed -> {
-                            databases.of(
-                                    id, session -> keyring.takeOver(session, id, party, brand, partner.keyId(), seed));
+                            databases.inTransaction(
+                                    id, () -> keyring.takeOver(id, party, brand, partner.keyId(), seed));
                             return id;
                         }));
     }
@@ -71,9 +71,9 @@ class ListedPartnerUpgrade {
     }
 
     void finish(OrganisationId brand, String party) {
-        databases.of(brand, session -> {
+        databases.inTransaction(brand, () -> {
             if (listed.remove(party)) {
-                events.publish(session, new ListedPartnerJoined(party));
+                events.publish(new ListedPartnerJoined(party));
             }
             return true;
         });

@@ -10,15 +10,14 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerEntry;
-import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.partner.Partnerships;
-import com.jitrace.app.organisation.site.SiteRepository;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -31,9 +30,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Lists partners as a tree: all of them for a brand, and for a distributor those below it. */
 @ApplicationScoped
@@ -98,6 +97,10 @@ public class ListingTiers {
     private final Partners partners;
     private final ReadModelQueries readModelQueries;
     private final Partnerships partnerships;
+    private final ArrivalQueries.Factory arrivalQueriesFactory;
+    private final TerritoryQueries territoryQueries;
+    private final TierQueries tierQueries;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
     ListingTiers(
@@ -105,12 +108,20 @@ public class ListingTiers {
             Organisations organisations,
             Partners partners,
             ReadModelQueries readModelQueries,
-            Partnerships partnerships) {
+            Partnerships partnerships,
+            ArrivalQueries.Factory arrivalQueriesFactory,
+            TerritoryQueries territoryQueries,
+            TierQueries tierQueries,
+            PartnershipRepository partnershipRepository) {
         this.partnerships = partnerships;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.partners = partners;
         this.readModelQueries = readModelQueries;
+        this.arrivalQueriesFactory = arrivalQueriesFactory;
+        this.territoryQueries = territoryQueries;
+        this.tierQueries = tierQueries;
+        this.partnershipRepository = partnershipRepository;
     }
 
     /** Each partner is followed by its own. */
@@ -162,15 +173,14 @@ public class ListingTiers {
                 PartnerDirectory.sorted(members, one -> one.entry().details().number());
             case "salesperson" ->
                 PartnerDirectory.sorted(members, one -> one.entry().details().salesperson());
-            case "sites" -> bySum(members, channels, session -> new SiteRepository(session).countsByPartner(Sql.of("TRUE")));
+            case "sites" -> bySum(members, channels, () -> tierQueries.siteCounts());
             case "stock" ->
-                bySum(members, channels.stream().filter(Channel::isOwn).toList(), items(Sql.of("TRUE"))::sums);
+                bySum(members, channels.stream().filter(Channel::isOwn).toList(), () -> tierQueries.itemsByHolder());
             default -> members;
         };
     }
 
-    private List<Member> bySum(
-            List<Member> members, List<Channel> channels, Function<Session, Map<String, Long>> query) {
+    private List<Member> bySum(List<Member> members, List<Channel> channels, Supplier<Map<String, Long>> query) {
         Map<String, Long> sums = new HashMap<>();
         channels.forEach(channel -> sums.putAll(unitOfWork.readDatabaseOf(channel.brand(), query)));
         return members.stream()
@@ -197,32 +207,20 @@ public class ListingTiers {
     /** Whether this partner of the brand has an account. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public boolean hasJoined(String party) {
-        return joined(unitOfWork.user().organisation(), List.of(Sql.ascii(party)))
+        return joined(unitOfWork.user().organisation(), List.of(AsciiColumn.searchValue(party)))
                         .getOrDefault(party, 0L)
                 > 0;
     }
 
     /** For each of these parties that has an organisation: 1 if that has an account, else 0. */
     private Map<String, Long> joined(OrganisationId brand, List<String> parties) {
-        return unitOfWork.inControlDatabase(Sql.of(
-                "SELECT p.id, EXISTS (SELECT 1 FROM account a WHERE a.organisation_id = p.organisation_id) FROM party p WHERE p.tenant_id = ? AND p.id IN (?)",
-                brand.value(),
-                parties)::sums);
+        return unitOfWork.inControlDatabase(() -> tierQueries.joined(brand, parties));
     }
 
     /** The items that lie with partners whose authorisations have all ended. */
     @Allowed(Role.BRAND_ADMIN)
     public long strandedItems() {
-        return unitOfWork.inOwnDatabase(Sql.of(
-                "SELECT SUM(h.items) FROM partner p JOIN rm_holding h ON h.addressee = '' AND h.custodian = p.party_id AND h.status = 'released'"
-                        + " WHERE NOT EXISTS (SELECT 1 FROM rm_authorisation a WHERE a.to_party = p.party_id AND a.revoked_at = 0 AND a.until_time >= ?)",
-                unitOfWork.now())::number);
-    }
-
-    private static Sql items(Sql condition) {
-        return Sql.of(
-                "SELECT IF(addressee = '', custodian, addressee), SUM(items) FROM rm_holding WHERE status = 'released' AND (?) GROUP BY 1",
-                condition);
+        return unitOfWork.inTransaction(() -> tierQueries.strandedItems(unitOfWork.now()));
     }
 
     private List<TierRow> rows(Stream<Member> members) {
@@ -248,19 +246,16 @@ public class ListingTiers {
         Map<String, Long> joined = joined(channel.brand(), parties);
         Function<String, PartnershipState> states = partnerships.states(parties);
         long now = unitOfWork.now();
-        return unitOfWork.inDatabaseOf(channel.brand(), session -> {
-            List<CertifiedAuthorisation> given = readModelQueries.authorisationsOfAny(session, parties);
+        return unitOfWork.inDatabaseOf(channel.brand(), () -> {
+            List<CertifiedAuthorisation> given = readModelQueries.authorisationsOfAny(parties);
             Map<String, List<CertifiedAuthorisation>> lasting = given.stream()
                     .filter(auth -> auth.lasts(now))
                     .collect(Collectors.groupingBy(CertifiedAuthorisation::toParty));
-            Map<String, PartnerTerritory> territories = TerritoryQueries.byParty(session, given);
-            Map<String, Long> sites = new SiteRepository(session).countsByPartner(Sql.of("party IN (?)", parties));
-            Map<String, Long> items = channel.isOwn()
-                    ? items(Sql.of("addressee IN (?) OR addressee = '' AND custodian IN (?)", parties, parties))
-                            .sums(session)
-                    : Map.of();
-            Function<String, Receipts> receipts = receipts(session, parties);
-            Set<String> codeReaders = new PartnershipRepository(session).codeReadersAmong(parties);
+            Map<String, PartnerTerritory> territories = territoryQueries.byParty(given);
+            Map<String, Long> sites = tierQueries.siteCountsOf(parties);
+            Map<String, Long> items = channel.isOwn() ? tierQueries.itemsHeldBy(parties) : Map.of();
+            Function<String, Receipts> receipts = receipts(parties);
+            Set<String> codeReaders = partnershipRepository.codeReadersAmong(parties);
             return entries.stream()
                     .map(entry -> {
                         String party = entry.party();
@@ -299,9 +294,9 @@ public class ListingTiers {
         });
     }
 
-    private static Function<String, Receipts> receipts(Session session, List<String> parties) {
-        Set<String> calledSilent = new PartnershipRepository(session).calledSilentAmong(parties);
-        Set<String> silent = ArrivalQueries.silentAmong(session, parties);
+    private Function<String, Receipts> receipts(List<String> parties) {
+        Set<String> calledSilent = partnershipRepository.calledSilentAmong(parties);
+        Set<String> silent = arrivalQueriesFactory.silentAmong(parties);
         return party -> calledSilent.contains(party)
                 ? Receipts.NOT_EXPECTED
                 : silent.contains(party) ? Receipts.NONE_SO_FAR : Receipts.RECORDED;

@@ -37,7 +37,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * Admits the new partners of a file and updates the others, always by a job. Listed partners, details and renewals are written together; moves of
@@ -204,11 +203,11 @@ public class PartnerImporter implements Importer {
     }
 
     private void note(ImportRun run, ListOutcome.Stored written) {
-        unitOfWork.inOwnDatabase(session -> run.portion(session, () -> written));
+        unitOfWork.inTransaction(() -> run.portion(() -> written));
     }
 
     @Override
-    public Table adopt(Session session, CanonicalJson parameters) {
+    public Table adopt(CanonicalJson parameters) {
         List<List<String>> rows = parameters.objects(
                 "partners",
                 form -> List.of(

@@ -5,7 +5,7 @@ import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Team;
-import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -31,14 +31,25 @@ public class Patrons {
     private final ReadModelQueries readModelQueries;
     private final Team team;
     private final ChainRules rules;
+    private final TerritoryQueries territoryQueries;
+    private final SuspensionQueries suspensionQueries;
 
     @Inject
-    Patrons(UnitOfWork unitOfWork, Organisations organisations, ReadModelQueries readModelQueries, Team team, ChainRules rules) {
+    Patrons(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            ReadModelQueries readModelQueries,
+            Team team,
+            ChainRules rules,
+            TerritoryQueries territoryQueries,
+            SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.team = team;
         this.rules = rules;
+        this.territoryQueries = territoryQueries;
+        this.suspensionQueries = suspensionQueries;
     }
 
     /** None for a person who is no administrator, and none before rules 3. */
@@ -53,7 +64,7 @@ public class Patrons {
             if (party.tenant().equals(party.organisation())) {
                 all.add(new Patron(party, brand, Optional.empty(), Set.of("*")));
             } else {
-                unitOfWork.inOwnDatabase(readModelQueries::authorisations).stream()
+                unitOfWork.inTransaction(readModelQueries::authorisations).stream()
                         .filter(auth -> auth.toParty().equals(party.id()) && auth.allows("authorise", unitOfWork.now()))
                         .forEach(auth -> territory(party, auth)
                                 .ifPresent(areas -> all.add(new Patron(party, brand, Optional.of(auth), areas))));
@@ -65,18 +76,15 @@ public class Patrons {
     /** Empty for an authorisation that is left only for old stock. */
     private Optional<Set<String>> territory(Party party, CertifiedAuthorisation right) {
         List<CertifiedAuthorisation> own =
-                unitOfWork.inOwnDatabase(session -> readModelQueries.authorisationsOf(session, party.id()));
-        return unitOfWork
-                .readDatabaseOf(party.tenant(), session -> TerritoryQueries.of(session, party.id(), own))
-                .periods()
-                .stream()
+                unitOfWork.inTransaction(() -> readModelQueries.authorisationsOf(party.id()));
+        return unitOfWork.readDatabaseOf(party.tenant(), () -> territoryQueries.of(party.id(), own)).periods().stream()
                 .filter(period -> period.authorisation().id().equals(right.id()) && period.isInForce(unitOfWork.now()))
                 .map(TerritoryPeriod::areas)
                 .findFirst();
     }
 
     boolean isBrandSuspended(Patron patron) {
-        return unitOfWork.readDatabaseOf(patron.party().tenant(), Suspension::isInForce);
+        return unitOfWork.readDatabaseOf(patron.party().tenant(), suspensionQueries::isInForce);
     }
 
     /** @param id "" if there is only one */

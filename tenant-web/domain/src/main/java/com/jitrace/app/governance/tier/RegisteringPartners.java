@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.outbox.PreSubmitDelivery;
 import com.jitrace.chain.entry.Admit;
 import com.jitrace.chain.entry.Statement;
@@ -28,14 +29,20 @@ class RegisteringPartners implements PreSubmitDelivery {
     private final Organisations organisations;
     private final Partners partners;
     private final PartnerRequests requests;
+    private final OpeningRepository openingRepository;
 
     @Inject
     RegisteringPartners(
-            UnitOfWork unitOfWork, Organisations organisations, Partners partners, PartnerRequests requests) {
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            Partners partners,
+            PartnerRequests requests,
+            OpeningRepository openingRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.partners = partners;
         this.requests = requests;
+        this.openingRepository = openingRepository;
     }
 
     @Override
@@ -55,8 +62,7 @@ class RegisteringPartners implements PreSubmitDelivery {
         Map<String, Opening> names = unitOfWork
                 .readDatabaseOf(
                         from,
-                        session -> Opening.read(
-                                session,
+                        () -> openingRepository.findAll(
                                 admissions.stream().map(Admit::nameCommit).toList()))
                 .stream()
                 .collect(Collectors.toMap(Opening::commitment, opening -> opening));

@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Revokes the authorisations of some partners, and ends the partnerships that are left without one. */
 @ApplicationScoped
@@ -31,6 +30,7 @@ class Revocations {
     private final Outbox outbox;
     private final ChainRules rules;
     private final Partnerships partnerships;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
     Revocations(
@@ -39,20 +39,22 @@ class Revocations {
             ReadModelQueries readModelQueries,
             Outbox outbox,
             ChainRules rules,
-            Partnerships partnerships) {
+            Partnerships partnerships,
+            PartnershipRepository partnershipRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.outbox = outbox;
         this.rules = rules;
         this.partnerships = partnerships;
+        this.partnershipRepository = partnershipRepository;
     }
 
     /** The signed-in organisation's party for the brand of this partner. */
     Party ownParty(String partner) {
         return organisations.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
                 .filter(own -> unitOfWork
-                        .readDatabaseOf(own.tenant(), session -> new PartnershipRepository(session).name(partner))
+                        .readDatabaseOf(own.tenant(), () -> partnershipRepository.name(partner))
                         .isPresent())
                 .findFirst()
                 .orElseThrow();
@@ -91,8 +93,8 @@ class Revocations {
 
     private Revoked revoke(Party by, Set<String> parties) {
         boolean anyTier = by.tenant().equals(by.organisation()) && rules.haveBrandPowers();
-        return unitOfWork.inDatabaseOf(by.organisation(), session -> {
-            List<CertifiedAuthorisation> revocable = lasting(session).stream()
+        return unitOfWork.inDatabaseOf(by.organisation(), () -> {
+            List<CertifiedAuthorisation> revocable = lasting().stream()
                     .filter(auth -> anyTier || auth.byParty().equals(by.id()))
                     .toList();
             Set<String> ids = revocable.stream()
@@ -105,18 +107,13 @@ class Revocations {
                             .filter(auth -> ids.contains(auth.id()) && !ids.contains(auth.parent()))
                             .flatMap(auth -> Authorising.revocations(revocable, auth.id()).stream())
                             .map(revocation -> outbox.add(
-                                    session,
-                                    by.organisation(),
-                                    by.id(),
-                                    "revoke",
-                                    unitOfWork.user(),
-                                    List.of(revocation)))
+                                    by.organisation(), by.id(), "revoke", unitOfWork.user(), List.of(revocation)))
                             .toList());
         });
     }
 
-    private List<CertifiedAuthorisation> lasting(Session session) {
-        return readModelQueries.authorisations(session).stream()
+    private List<CertifiedAuthorisation> lasting() {
+        return readModelQueries.authorisations().stream()
                 .filter(auth -> auth.lasts(unitOfWork.now()))
                 .toList();
     }

@@ -18,7 +18,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Lets a partner's EPCIS events have the codes of its goods. A shipment on paper would then export codes, so a second administrator approves. */
 @ApplicationScoped
@@ -27,37 +26,42 @@ public class SharingCodes implements Decidable {
     private final UnitOfWork unitOfWork;
     private final TwoPersons twoPersons;
     private final SecurityLog log;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
-    SharingCodes(UnitOfWork unitOfWork, TwoPersons twoPersons, SecurityLog log) {
+    SharingCodes(
+            UnitOfWork unitOfWork,
+            TwoPersons twoPersons,
+            SecurityLog log,
+            PartnershipRepository partnershipRepository) {
         this.unitOfWork = unitOfWork;
         this.twoPersons = twoPersons;
         this.log = log;
+        this.partnershipRepository = partnershipRepository;
     }
 
     /** Returns the id of the request; empty when the brand has no such partner. */
     @Allowed(Role.BRAND_ADMIN)
     public Optional<String> ask(String party) {
-        return unitOfWork.inOwnDatabase(session -> new PartnershipRepository(session)
+        return unitOfWork.inTransaction(() -> partnershipRepository
                 .name(party)
                 .map(name -> twoPersons
-                        .ask(session, new Question(kind(), name, CanonicalJson.EMPTY.with("party", party)))
+                        .ask(new Question(kind(), name, CanonicalJson.EMPTY.with("party", party)))
                         .id()));
     }
 
     /** Events that the partner has already keep their codes. False when the brand has no such partner. */
     @Allowed(Role.BRAND_ADMIN)
     public boolean stop(String party) {
-        return unitOfWork.inOwnDatabase(session -> set(session, unitOfWork.user(), party, false));
+        return unitOfWork.inTransaction(() -> set(unitOfWork.user(), party, false));
     }
 
-    private boolean set(Session session, SignedIn who, String party, boolean reads) {
-        PartnershipRepository partners = new PartnershipRepository(session);
-        Optional<String> name = partners.name(party);
+    private boolean set(SignedIn who, String party, boolean reads) {
+
+        Optional<String> name = partnershipRepository.name(party);
         if (name.isPresent()) {
-            partners.setReadsCodes(List.of(party), reads);
-            log.record(
-                    session,
+            partnershipRepository.setReadsCodes(List.of(party), reads);
+            log.recordInTransaction(
                     who,
                     reads ? SecurityEvent.Kind.CODE_ACCESS_GIVEN : SecurityEvent.Kind.CODE_ACCESS_ENDED,
                     name.get());
@@ -76,9 +80,9 @@ public class SharingCodes implements Decidable {
     }
 
     @Override
-    public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedIn decider, ApprovalRequest request) {
         String party = request.content().text("party");
-        set(session, decider, party, true);
+        set(decider, party, true);
         return new Executed("partner:" + party);
     }
 }

@@ -34,8 +34,7 @@ public class ExportingLists {
 
     /** Only the caller can download the file, because colleagues may have roles that do not see the list. */
     public void order(String fileName, CanonicalJson list, long rows) {
-        unitOfWork.inOwnDatabase(session ->
-                jobs.start(session, new JobRequest(KIND, fileName, list, Math.max(1, rows)).personal()));
+        unitOfWork.inTransaction(() -> jobs.start(new JobRequest(KIND, fileName, list, Math.max(1, rows)).personal()));
     }
 
     @Allowed({

@@ -52,7 +52,7 @@ public class OrderingPackReports {
                 .with("from", from)
                 .with("to", to)
                 .with("language", language.tag());
-        return new Started(unitOfWork.inOwnDatabase(session ->
-                jobs.start(session, new JobRequest(KIND, report + ", " + from + " – " + to, parameters, 1))));
+        return new Started(unitOfWork.inTransaction(
+                () -> jobs.start(new JobRequest(KIND, report + ", " + from + " – " + to, parameters, 1))));
     }
 }

@@ -35,23 +35,21 @@ public class PackFindingQueries {
     }
 
     private final UnitOfWork unitOfWork;
+    private final Session session;
 
     @Inject
-    PackFindingQueries(UnitOfWork unitOfWork) {
+    PackFindingQueries(UnitOfWork unitOfWork, Session session) {
         this.unitOfWork = unitOfWork;
+        this.session = session;
     }
 
     /** Newest first. */
     public List<StoredFinding> list(int offset, int rowsMax) {
-        return unitOfWork.inOwnDatabase(session -> rows(
-                session,
-                Sql.of(
-                        "pack_finding ORDER BY " + NEWEST_FIRST + " LIMIT ? OFFSET ?",
-                        Math.min(rowsMax, ROWS_MAX),
-                        offset)));
+        return unitOfWork.inTransaction(() -> rows(Sql.of(
+                "pack_finding ORDER BY " + NEWEST_FIRST + " LIMIT ? OFFSET ?", Math.min(rowsMax, ROWS_MAX), offset)));
     }
 
-    private static List<StoredFinding> rows(Session session, Sql source) {
+    private List<StoredFinding> rows(Sql source) {
         return Sql.of("SELECT pack, severity, code, text_en, text_zh, goods, items, author, found_at FROM ?", source)
                 .list(
                         session,
@@ -76,6 +74,6 @@ public class PackFindingQueries {
                 .sortable("goods", "goods")
                 .sortable("items", "items")
                 .sortable("when", "found_at");
-        return unitOfWork.inOwnDatabase(session -> list.read(session, query, rest -> rows(session, rest)));
+        return unitOfWork.inTransaction(() -> list.read(session, query, rest -> rows(rest)));
     }
 }

@@ -10,17 +10,15 @@ import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
-import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.spi.packfile.Facts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.hibernate.Session;
 
 /**
  * Lets packs react to final steps, and stores what they find. Their rules are asked once more, so that the brand also hears of warnings that a partner
@@ -40,6 +38,9 @@ public class ReviewingSteps implements Chore {
     private final PackCalls calls;
     private final Events events;
     private final RuleSetNoteTask ruleSetNotes;
+    private final PackCursorRepository packCursorRepository;
+    private final PackFindingRepository packFindingRepository;
+    private final ItemEventRepository itemEventRepository;
 
     @Inject
     ReviewingSteps(
@@ -48,20 +49,26 @@ public class ReviewingSteps implements Chore {
             StepReplay replay,
             PackCalls calls,
             Events events,
-            RuleSetNoteTask ruleSetNotes) {
+            RuleSetNoteTask ruleSetNotes,
+            PackCursorRepository packCursorRepository,
+            PackFindingRepository packFindingRepository,
+            ItemEventRepository itemEventRepository) {
         this.ruleSetNotes = ruleSetNotes;
         this.databases = databases;
         this.organisations = organisations;
         this.replay = replay;
         this.calls = calls;
         this.events = events;
+        this.packCursorRepository = packCursorRepository;
+        this.packFindingRepository = packFindingRepository;
+        this.itemEventRepository = itemEventRepository;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> new PackCursorRepository(session)
+        return look -> packCursorRepository
                         .position()
-                        .filter(last -> !new ItemEventRepository(session).after(last, 1).isEmpty())
+                        .filter(last -> !itemEventRepository.after(last, 1).isEmpty())
                         .isPresent()
                 ? 0
                 : NEVER;
@@ -73,7 +80,7 @@ public class ReviewingSteps implements Chore {
         boolean more = true;
         while (more && System.nanoTime() - begun < TURN_MAX.toNanos()) {
             more = databases
-                    .read(brand, session -> new PackCursorRepository(session).position())
+                    .readOnly(brand, () -> packCursorRepository.position())
                     .map(last -> reviewAfter(brand, last))
                     .orElse(false);
         }
@@ -82,7 +89,7 @@ public class ReviewingSteps implements Chore {
     /** False when there were no further steps. */
     private boolean reviewAfter(OrganisationId brand, ItemEvent.Id last) {
         List<ItemEvent> steps =
-                databases.read(brand, session -> new ItemEventRepository(session).after(last, STEPS_PER_TRANSACTION_MAX));
+                databases.readOnly(brand, () -> itemEventRepository.after(last, STEPS_PER_TRANSACTION_MAX));
         if (steps.isEmpty()) {
             return false;
         }
@@ -93,9 +100,9 @@ public class ReviewingSteps implements Chore {
         for (StepReplay.Replayed one : replay.of(brand, brandParty, steps)) {
             review(one).forEach(finding -> found.add(new Found(one.event(), one.goods(), finding)));
         }
-        return databases.of(brand, session -> {
-            if (new PackCursorRepository(session).move(last, steps.getLast().id())) {
-                found.forEach(one -> store(session, one));
+        return databases.inTransaction(brand, () -> {
+            if (packCursorRepository.move(last, steps.getLast().id())) {
+                found.forEach(one -> store(one));
             }
             return true;
         });
@@ -115,32 +122,17 @@ public class ReviewingSteps implements Chore {
                 .toList();
     }
 
-    private void store(Session session, Found found) {
+    private void store(Found found) {
         PackFinding finding = found.finding();
         ItemEvent step = found.step();
-        Sql.insert(
-                session,
-                "INSERT INTO pack_finding (leaf_index, pack, code, severity, text_en, text_zh, goods, items, author, found_at)",
-                List.of(List.of(
-                        step.leafIndex(),
-                        finding.pack(),
-                        finding.code(),
-                        finding.severity().name(),
-                        finding.text().english(),
-                        finding.text().chinese(),
-                        found.goods().name(),
-                        found.goods().run().count(),
-                        step.author(),
-                        step.blockTime())),
-                " ON DUPLICATE KEY UPDATE items = items + VALUES(items)");
-        events.publish(
-                session,
-                new StepFlagged(
-                        step.entry(),
-                        finding.pack(),
-                        finding.code(),
-                        finding.severity().name(),
-                        found.goods().name(),
-                        finding.text().english()));
+        packFindingRepository.add(
+                step, finding, found.goods().name(), found.goods().run().count());
+        events.publish(new StepFlagged(
+                step.entry(),
+                finding.pack(),
+                finding.code(),
+                finding.severity().name(),
+                found.goods().name(),
+                finding.text().english()));
     }
 }

@@ -13,8 +13,8 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
@@ -47,6 +47,7 @@ class RuleDryRunJob implements JobHandler {
     private final StepReplay replay;
     private final ItemContexts contexts;
     private final ReadModelQueries readModelQueries;
+    private final ItemEventRepository itemEventRepository;
 
     @Inject
     RuleDryRunJob(
@@ -56,7 +57,8 @@ class RuleDryRunJob implements JobHandler {
             RuleSetRepository ruleSets,
             StepReplay replay,
             ItemContexts contexts,
-            ReadModelQueries readModelQueries) {
+            ReadModelQueries readModelQueries,
+            ItemEventRepository itemEventRepository) {
         this.databases = databases;
         this.clock = clock;
         this.organisations = organisations;
@@ -64,6 +66,7 @@ class RuleDryRunJob implements JobHandler {
         this.replay = replay;
         this.contexts = contexts;
         this.readModelQueries = readModelQueries;
+        this.itemEventRepository = itemEventRepository;
     }
 
     @Override
@@ -79,13 +82,13 @@ class RuleDryRunJob implements JobHandler {
             return new JobResult.NotDone("own-rules.no-draft", "");
         }
         OwnRules draft = new OwnRules(0, 0, stored.file().orElseThrow());
-        OwnRules inForce = databases.read(brand, contexts::packs).own();
+        OwnRules inForce = databases.readOnly(brand, contexts::packs).own();
         String party = organisations.brandParty(brand);
         long since = clock.millis() - PERIOD.toMillis();
-        List<ItemEvent> steps = databases.read(brand, session -> new ItemEventRepository(session).newest(STEPS_MAX)).stream()
+        List<ItemEvent> steps = databases.readOnly(brand, () -> itemEventRepository.newest(STEPS_MAX)).stream()
                 .filter(step -> step.blockTime() >= since)
                 .toList();
-        List<ItemRun> stock = databases.read(brand, session -> readModelQueries.unsold(session, STOCK_RUNS_MAX));
+        List<ItemRun> stock = databases.readOnly(brand, () -> readModelQueries.unsold(STOCK_RUNS_MAX));
         DryRunTally tally = new DryRunTally();
         int done = 0;
         while (done < steps.size()) {
@@ -161,7 +164,7 @@ class RuleDryRunJob implements JobHandler {
                 .withOwn(Optional.of(draft));
         List<Run.Span> spans = runs.stream().map(one -> one.run().span()).toList();
         ProcessStep.Party by = new ProcessStep.Party(party, "", true);
-        for (ItemGroup group : databases.read(brand, session -> contexts.of(session, query, ref, spans))) {
+        for (ItemGroup group : databases.readOnly(brand, () -> contexts.of(query, ref, spans))) {
             group.packs().stream()
                     .filter(item -> item.pack().isOwn())
                     .flatMap(item -> DryRunResult.STEPS_OF_STOCK.stream()

@@ -47,10 +47,8 @@ class StepReplay {
 
     /** With the own rules that were in force before each step on the chain. */
     List<Replayed> of(OrganisationId brand, String brandParty, List<ItemEvent> steps) {
-        Map<ItemEvent.Id, OwnRules> inForce = databases.read(
-                brand,
-                session -> steps.stream()
-                        .collect(Collectors.toMap(ItemEvent::id, step -> contexts.ownRules(session, step))));
+        Map<ItemEvent.Id, OwnRules> inForce = databases.readOnly(
+                brand, () -> steps.stream().collect(Collectors.toMap(ItemEvent::id, step -> contexts.ownRules(step))));
         return of(brand, brandParty, steps, step -> inForce.getOrDefault(step.id(), OwnRules.NONE));
     }
 
@@ -65,13 +63,13 @@ class StepReplay {
                         step.region(),
                         "")
                 .withOwn(Optional.of(own.apply(step)).filter(rules -> judges(rules, step)));
-        return databases.read(brand, session -> {
-            Map<ItemEvent.Id, List<ItemGroup>> groups = contexts.after(session, queries, steps);
+        return databases.readOnly(brand, () -> {
+            Map<ItemEvent.Id, List<ItemGroup>> groups = contexts.after(queries, steps);
             return steps.stream()
                     .flatMap(step -> groups.getOrDefault(step.id(), List.of()).stream()
                             .flatMap(group -> {
-                                Set<String> markets = contexts.markets(
-                                        session, step.toParty(), Instant.ofEpochMilli(step.happenedAt()));
+                                Set<String> markets =
+                                        contexts.markets(step.toParty(), Instant.ofEpochMilli(step.happenedAt()));
                                 return group.packs().stream().map(item -> replayed(group, item, step, markets));
                             }))
                     .toList();

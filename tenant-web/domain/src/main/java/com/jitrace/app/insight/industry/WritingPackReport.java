@@ -10,8 +10,8 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.SecretResult;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -45,15 +45,22 @@ class WritingPackReport implements JobHandler {
     private final ItemContexts contexts;
     private final PackCalls calls;
     private final Clock clock;
+    private final ItemEventRepository itemEventRepository;
 
     @Inject
     WritingPackReport(
-            Databases databases, Organisations organisations, ItemContexts contexts, PackCalls calls, Clock clock) {
+            Databases databases,
+            Organisations organisations,
+            ItemContexts contexts,
+            PackCalls calls,
+            Clock clock,
+            ItemEventRepository itemEventRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.contexts = contexts;
         this.calls = calls;
         this.clock = clock;
+        this.itemEventRepository = itemEventRepository;
     }
 
     @Override
@@ -65,7 +72,7 @@ class WritingPackReport implements JobHandler {
     public JobResult run(JobRun run) throws IOException {
         CanonicalJson parameters = run.parameters();
         String name = parameters.text("report");
-        Optional<PackReport> report = PackReport.find(databases.read(run.organisation(), contexts::packs), name);
+        Optional<PackReport> report = PackReport.find(databases.readOnly(run.organisation(), contexts::packs), name);
         if (report.isEmpty()) {
             return new JobResult.NotDone("packs.no-report", name);
         }
@@ -143,8 +150,7 @@ class WritingPackReport implements JobHandler {
 
         /** False when the pack fails, or was switched off meanwhile. */
         private boolean write(Writer out, ItemEvent step) throws IOException {
-            for (ItemGroup group :
-                    databases.read(run.organisation(), session -> contexts.after(session, query, step))) {
+            for (ItemGroup group : databases.readOnly(run.organisation(), () -> contexts.after(query, step))) {
                 Optional<List<List<String>>> answer = group.packs().stream()
                         .filter(item -> item.pack().id().equals(report.pack().id()))
                         .findFirst()
@@ -164,7 +170,7 @@ class WritingPackReport implements JobHandler {
                     characters += line.length();
                 }
             }
-            return PackReport.find(databases.read(run.organisation(), contexts::packs), report.name())
+            return PackReport.find(databases.readOnly(run.organisation(), contexts::packs), report.name())
                     .isPresent();
         }
 
@@ -175,7 +181,7 @@ class WritingPackReport implements JobHandler {
         }
 
         private <T> T read(Function<ItemEventRepository, T> rowsOf) {
-            return databases.read(run.organisation(), session -> rowsOf.apply(new ItemEventRepository(session)));
+            return databases.readOnly(run.organisation(), () -> rowsOf.apply(itemEventRepository));
         }
     }
 }

@@ -2,6 +2,7 @@ package com.jitrace.app.insight.monthly;
 
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Mailbox;
+import com.jitrace.app.organisation.account.MailboxRepository;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.mail.Letter;
@@ -12,7 +13,6 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -40,6 +40,9 @@ class MailingMonthlyReports implements Chore {
     private final Accounts accounts;
     private final MailQueue mail;
     private final Clock clock;
+    private final MailedMonthRepository mailedMonthRepository;
+    private final MailboxRepository mailboxRepository;
+    private final SiteQueries siteQueries;
 
     @Inject
     MailingMonthlyReports(
@@ -48,13 +51,19 @@ class MailingMonthlyReports implements Chore {
             MonthlyReports reports,
             Accounts accounts,
             MailQueue mail,
-            Clock clock) {
+            Clock clock,
+            MailedMonthRepository mailedMonthRepository,
+            MailboxRepository mailboxRepository,
+            SiteQueries siteQueries) {
         this.databases = databases;
         this.organisations = organisations;
         this.reports = reports;
         this.accounts = accounts;
         this.mail = mail;
         this.clock = clock;
+        this.mailedMonthRepository = mailedMonthRepository;
+        this.mailboxRepository = mailboxRepository;
+        this.siteQueries = siteQueries;
     }
 
     @Override
@@ -62,12 +71,12 @@ class MailingMonthlyReports implements Chore {
         Optional<Organisation> brand =
                 organisations.find(organisation).filter(one -> one.kind() == Organisation.Kind.BRAND);
         if (brand.isEmpty() || !mail.isOpen()) {
-            return (session, look) -> NEVER;
+            return look -> NEVER;
         }
-        return (session, look) -> {
-            ZoneId zone = SiteQueries.zone(session);
-            YearMonth next = Sql.of("SELECT iso_month FROM mailed_month ORDER BY iso_month DESC LIMIT 1")
-                    .first(session, row -> YearMonth.parse(row.getString(1)).plusMonths(1))
+        return look -> {
+            ZoneId zone = siteQueries.zone();
+            YearMonth next = mailedMonthRepository
+                    .latest()
                     .orElseGet(() -> YearMonth.from(
                             Instant.ofEpochMilli(brand.get().createdAt()).atZone(zone)));
             return MonthQueries.start(next.plusMonths(1), zone) + AFTER_MIDNIGHT.toMillis();
@@ -82,16 +91,15 @@ class MailingMonthlyReports implements Chore {
         YearMonth month = reports.thisMonth(brand).minusMonths(1);
         Map<Language, Map<String, Recipient>> readers = new HashMap<>();
         for (String account : accounts.having(brand, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER))) {
-            Mailbox box = databases.control(session -> Mailbox.of(session, account));
+            Mailbox box = databases.inControlTransaction(() -> mailboxRepository.findOrNew(account));
             box.recipient()
                     .filter(to -> box.pace(Mailbox.Topic.MONTHLY) != Mailbox.Pace.NEVER)
                     .ifPresent(to -> readers.computeIfAbsent(to.language(), first -> new HashMap<>())
                             .put(account, to));
         }
         readers.forEach((language, byAccount) -> send(brand, month, Texts.in(language), byAccount));
-        databases.of(brand, session -> {
-            Sql.of("REPLACE INTO mailed_month (iso_month) VALUES (?)", month.toString())
-                    .execute(session);
+        databases.inTransaction(brand, () -> {
+            mailedMonthRepository.insert(month);
             return true;
         });
     }
@@ -108,14 +116,14 @@ class MailingMonthlyReports implements Chore {
                 report.legend(text),
                 text.say("letter.why"));
         Letter.Pdf pdf = Letter.Pdf.of(report.fileName(), new MonthlyPdf(report, text).draw(clock));
-        byAccount.forEach((account, to) -> databases.control(session -> {
+        byAccount.forEach((account, to) -> databases.inControlTransaction(() -> {
             Letter letter = new Letter(
                     to,
                     Mailbox.Topic.MONTHLY.name(),
                     "/console/monthly.xhtml?of=" + month,
                     paragraphs,
                     Optional.of(pdf));
-            mail.addOnce(session, Secrets.sha256("monthly " + month + " " + account), brand.value(), letter, false);
+            mail.addOnce(Secrets.sha256("monthly " + month + " " + account), brand.value(), letter, false);
             return true;
         }));
     }

@@ -5,37 +5,44 @@ import com.jitrace.app.channel.flow.ChannelQueries;
 import com.jitrace.app.channel.flow.PartnerRank;
 import com.jitrace.app.channel.flow.PlaceSum;
 import com.jitrace.app.consumer.scananalysis.MonthChecks;
+import com.jitrace.app.consumer.scananalysis.ScanAnalysisQueries;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
 import com.jitrace.app.text.Language;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Reads a month's figures by region, city and suspected partner, in the caller's transaction on the brand's database. */
-record MonthChannelQueries(Session session, YearMonth month, ZoneId zone) {
+record MonthChannelQueries(
+        ChannelQueries.Factory channelQueriesFactory,
+        ScanAnalysisQueries scanAnalysisQueries,
+        MonthUnsealingQueries.Factory monthUnsealingQueriesFactory,
+        YearMonth month,
+        ZoneId zone) {
 
     /** By the code of the place, and by party. */
     record ChannelSums(
             Map<String, PlaceScans> regions, Map<String, PlaceScans> cities, Map<String, Diversion> diversions) {}
 
     ChannelSums sums(Language language) {
-        ChannelQueries channels = new ChannelQueries(
-                session,
+        ChannelQueries channels = channelQueriesFactory.create(
                 new ChannelFilter(month.lengthOfMonth(), "", "", ""),
                 month.atEndOfMonth().toEpochDay());
-        Map<String, PlaceScans> regions = sums(MonthChecks.byRegion(session, month), channels.places());
-        Map<String, Long> opened = new MonthUnsealingQueries(session, month, zone).byArea();
+        Map<String, PlaceScans> regions = sums(scanAnalysisQueries.byRegion(month), channels.places());
+        Map<String, Long> opened =
+                monthUnsealingQueriesFactory.create(month, zone).byArea();
         opened.forEach((area, items) -> regions.merge(Areas.region(area), PlaceScans.ofSold(items), PlaceScans::plus));
         regions.keySet().removeIf(place -> !Regions.known(place));
-        Map<String, PlaceScans> cities = sums(MonthChecks.byCity(session, month), channels.cities());
+        Map<String, PlaceScans> cities = sums(scanAnalysisQueries.byCity(month), channels.cities());
         opened.keySet().stream()
                 .filter(Divisions::known)
                 .forEach(
@@ -63,5 +70,28 @@ record MonthChannelQueries(Session session, YearMonth month, ZoneId zone) {
                 rank.topAreas().stream()
                         .map(area -> Regions.name(area, language))
                         .toList());
+    }
+
+    /** Holds what each {@link MonthChannelQueries} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final ChannelQueries.Factory channelQueriesFactory;
+        private final ScanAnalysisQueries scanAnalysisQueries;
+        private final MonthUnsealingQueries.Factory monthUnsealingQueriesFactory;
+
+        @Inject
+        Factory(
+                ChannelQueries.Factory channelQueriesFactory,
+                ScanAnalysisQueries scanAnalysisQueries,
+                MonthUnsealingQueries.Factory monthUnsealingQueriesFactory) {
+            this.channelQueriesFactory = channelQueriesFactory;
+            this.scanAnalysisQueries = scanAnalysisQueries;
+            this.monthUnsealingQueriesFactory = monthUnsealingQueriesFactory;
+        }
+
+        MonthChannelQueries create(YearMonth month, ZoneId zone) {
+            return new MonthChannelQueries(
+                    channelQueriesFactory, scanAnalysisQueries, monthUnsealingQueriesFactory, month, zone);
+        }
     }
 }

@@ -1,13 +1,18 @@
 package com.jitrace.app.insight.monthly;
 
 import com.jitrace.app.channel.alert.AlertCounts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.scananalysis.MonthChecks;
+import com.jitrace.app.consumer.scananalysis.ScanAnalysisQueries;
 import com.jitrace.app.goods.arrival.ArrivalQueries;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.StockQueries;
+import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
 import com.jitrace.app.sync.readmodel.MovedItems;
+import com.jitrace.app.sync.readmodel.StockQueries;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -34,33 +39,41 @@ final class MonthQueries {
         }
     }
 
-    private final Session session;
     private final YearMonth month;
     private final ZoneId zone;
     private final List<Long> bounds;
     private final List<MovedItems> moved;
     private final Map<String, String> productsOfBatches;
     private final Map<String, String> destinations;
+    private final AlertRepository alertRepository;
+    private final ScanAnalysisQueries scanAnalysisQueries;
+    private final MonthUnsealingQueries.Factory monthUnsealingQueriesFactory;
 
-    MonthQueries(Session session, YearMonth month, ZoneId zone) {
-        this.session = session;
+    MonthQueries(
+            AlertRepository alertRepository,
+            ScanAnalysisQueries scanAnalysisQueries,
+            ArrivalQueries.Factory arrivalQueriesFactory,
+            Factory monthQueriesFactory,
+            MonthUnsealingQueries.Factory monthUnsealingQueriesFactory,
+            ItemHistoryQueries itemHistoryQueries,
+            YearMonth month,
+            ZoneId zone) {
+        this.alertRepository = alertRepository;
+        this.scanAnalysisQueries = scanAnalysisQueries;
+        this.monthUnsealingQueriesFactory = monthUnsealingQueriesFactory;
+
         this.month = month;
         this.zone = zone;
         bounds = IntStream.rangeClosed(-SUPPLY_MONTHS, 1)
                 .mapToObj(offset -> start(month.plusMonths(offset), zone))
                 .toList();
-        moved = MovedItems.between(session, bounds);
-        productsOfBatches = pairs(session, StockQueries.productsOfBatches());
-        destinations = ArrivalQueries.destinations(session);
+        moved = itemHistoryQueries.movedBetween(bounds);
+        productsOfBatches = monthQueriesFactory.pairs(StockQueries.productsOfBatches());
+        destinations = arrivalQueriesFactory.destinations();
     }
 
     static long start(YearMonth month, ZoneId zone) {
         return month.atDay(1).atStartOfDay(zone).toInstant().toEpochMilli();
-    }
-
-    static Map<String, String> pairs(Session session, Sql query) {
-        return query.list(session, row -> Map.entry(row.getString(1), row.getString(2))).stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /** @param monthsBack 0 or 1 */
@@ -70,11 +83,11 @@ final class MonthQueries {
                 new HashMap<>(),
                 new HashMap<>(),
                 new HashMap<>(),
-                AlertCounts.between(session, bounds.get(period - 1), bounds.get(period)));
-        for (MonthChecks one : MonthChecks.byCountry(session, month.minusMonths(monthsBack))) {
+                alertRepository.countsBetween(bounds.get(period - 1), bounds.get(period)));
+        for (MonthChecks one : scanAnalysisQueries.byCountry(month.minusMonths(monthsBack))) {
             sums.markets().put(one.name(), new Scans(one.checks(), one.items(), 0));
         }
-        for (MonthChecks one : MonthChecks.byBatch(session, month.minusMonths(monthsBack))) {
+        for (MonthChecks one : scanAnalysisQueries.byBatch(month.minusMonths(monthsBack))) {
             sums.products()
                     .merge(
                             productsOfBatches.getOrDefault(one.name(), ""),
@@ -84,7 +97,8 @@ final class MonthQueries {
         sums.alerts()
                 .openedByPartner()
                 .forEach((party, cases) -> sums.partners().put(party, new PartnerTrade(0, 0, cases)));
-        new MonthUnsealingQueries(session, month.minusMonths(monthsBack), zone)
+        monthUnsealingQueriesFactory
+                .create(month.minusMonths(monthsBack), zone)
                 .unsoldByPartner()
                 .forEach((party, opened) ->
                         sums.partners().merge(party, new PartnerTrade(0, opened, 0), PartnerTrade::plus));
@@ -117,6 +131,50 @@ final class MonthQueries {
             sums.markets().merge(territory.substring(0, 2), new Scans(0, 0, -one.items()), Scans::plus);
         } else if (one.byBrand() && !area.isEmpty()) {
             sums.markets().merge(area.substring(0, 2), supply, Scans::plus);
+        }
+    }
+
+    /** Holds what each {@link MonthQueries} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final AlertRepository alertRepository;
+        private final ScanAnalysisQueries scanAnalysisQueries;
+        private final ArrivalQueries.Factory arrivalQueriesFactory;
+        private final MonthUnsealingQueries.Factory monthUnsealingQueriesFactory;
+        private final ItemHistoryQueries itemHistoryQueries;
+        private final Session session;
+
+        @Inject
+        Factory(
+                AlertRepository alertRepository,
+                ScanAnalysisQueries scanAnalysisQueries,
+                ArrivalQueries.Factory arrivalQueriesFactory,
+                MonthUnsealingQueries.Factory monthUnsealingQueriesFactory,
+                ItemHistoryQueries itemHistoryQueries,
+                Session session) {
+            this.alertRepository = alertRepository;
+            this.scanAnalysisQueries = scanAnalysisQueries;
+            this.arrivalQueriesFactory = arrivalQueriesFactory;
+            this.monthUnsealingQueriesFactory = monthUnsealingQueriesFactory;
+            this.itemHistoryQueries = itemHistoryQueries;
+            this.session = session;
+        }
+
+        MonthQueries create(YearMonth month, ZoneId zone) {
+            return new MonthQueries(
+                    alertRepository,
+                    scanAnalysisQueries,
+                    arrivalQueriesFactory,
+                    this,
+                    monthUnsealingQueriesFactory,
+                    itemHistoryQueries,
+                    month,
+                    zone);
+        }
+
+        Map<String, String> pairs(Sql query) {
+            return query.list(session, row -> Map.entry(row.getString(1), row.getString(2))).stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         }
     }
 }

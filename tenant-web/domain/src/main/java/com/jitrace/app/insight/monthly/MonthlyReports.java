@@ -4,7 +4,6 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertCounts;
 import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
@@ -46,6 +45,10 @@ class MonthlyReports {
     private final ReadModelQueries readModelQueries;
     private final ProjectionProgress progress;
     private final Clock clock;
+    private final MonthChannelQueries.Factory monthChannelQueriesFactory;
+    private final MonthQueries.Factory monthQueriesFactory;
+    private final MonthlyReportQueries monthlyReportQueries;
+    private final SiteQueries siteQueries;
 
     @Inject
     MonthlyReports(
@@ -54,23 +57,31 @@ class MonthlyReports {
             Partners partners,
             ReadModelQueries readModelQueries,
             ProjectionProgress progress,
-            Clock clock) {
+            Clock clock,
+            MonthChannelQueries.Factory monthChannelQueriesFactory,
+            MonthQueries.Factory monthQueriesFactory,
+            MonthlyReportQueries monthlyReportQueries,
+            SiteQueries siteQueries) {
         this.databases = databases;
         this.organisations = organisations;
         this.partners = partners;
         this.readModelQueries = readModelQueries;
         this.progress = progress;
         this.clock = clock;
+        this.monthChannelQueriesFactory = monthChannelQueriesFactory;
+        this.monthQueriesFactory = monthQueriesFactory;
+        this.monthlyReportQueries = monthlyReportQueries;
+        this.siteQueries = siteQueries;
     }
 
     YearMonth thisMonth(OrganisationId brand) {
-        return YearMonth.from(clock.instant().atZone(databases.read(brand, SiteQueries::zone)));
+        return YearMonth.from(clock.instant().atZone(databases.readOnly(brand, siteQueries::zone)));
     }
 
     /** False while the read model is being rebuilt. */
     boolean hasAllRecords(OrganisationId brand) {
         long due = progress.of(brand).dueHeight();
-        return databases.of(brand, readModelQueries::cursor).height() >= due;
+        return databases.inTransaction(brand, readModelQueries::cursor).height() >= due;
     }
 
     MonthlyReport of(OrganisationId brand, YearMonth month, Texts text) {
@@ -78,9 +89,9 @@ class MonthlyReports {
         Map<String, String> partnerNames =
                 partners.all(brand).stream().collect(Collectors.toMap(PartnerEntry::party, PartnerEntry::name));
         boolean complete = month.isBefore(thisMonth(brand));
-        return databases.of(brand, session -> {
-            ZoneId zone = SiteQueries.zone(session);
-            MonthQueries queries = new MonthQueries(session, month, zone);
+        return databases.inTransaction(brand, () -> {
+            ZoneId zone = siteQueries.zone();
+            MonthQueries queries = monthQueriesFactory.create(month, zone);
             MonthQueries.MonthSums now = queries.sums(0);
             MonthQueries.MonthSums before = queries.sums(1);
             Map<String, String> countries = Stream.of(now, before)
@@ -99,7 +110,7 @@ class MonthlyReports {
                     new Line<>(name, now.total(), before.total()),
                     lines(countries, now.markets(), before.markets(), Scans.NONE, BY_CHECKS),
                     lines(
-                            MonthQueries.pairs(session, Catalogue.allNames()),
+                            monthlyReportQueries.productNames(),
                             now.products(),
                             before.products(),
                             Scans.NONE,
@@ -107,8 +118,10 @@ class MonthlyReports {
                     lines(partnerNames, now.partners(), before.partners(), PartnerTrade.NONE, BY_CASES),
                     cases(now.alerts(), before.alerts(), text),
                     channels(
-                            new MonthChannelQueries(session, month, zone).sums(text.language()),
-                            new MonthChannelQueries(session, month.minusMonths(1), zone).sums(text.language()),
+                            monthChannelQueriesFactory.create(month, zone).sums(text.language()),
+                            monthChannelQueriesFactory
+                                    .create(month.minusMonths(1), zone)
+                                    .sums(text.language()),
                             partnerNames,
                             text));
         });

@@ -39,9 +39,15 @@ public class ReadingMonthlyReports {
     private final UnitOfWork unitOfWork;
     private final MonthlyReports reports;
     private final Organisations organisations;
+    private final SiteQueries siteQueries;
 
     @Inject
-    ReadingMonthlyReports(UnitOfWork unitOfWork, MonthlyReports reports, Organisations organisations, Clock clock) {
+    ReadingMonthlyReports(
+            UnitOfWork unitOfWork,
+            MonthlyReports reports,
+            Organisations organisations,
+            Clock clock,
+            SiteQueries siteQueries) {
         kept = Caffeine.newBuilder()
                 .maximumWeight(KEPT_LINES_MAX)
                 .weigher((Edition edition, MonthlyReport report) -> lines(report))
@@ -52,6 +58,7 @@ public class ReadingMonthlyReports {
         this.unitOfWork = unitOfWork;
         this.reports = reports;
         this.organisations = organisations;
+        this.siteQueries = siteQueries;
     }
 
     /** The months that have a report, from the present one backwards. */
@@ -66,7 +73,7 @@ public class ReadingMonthlyReports {
     public MonthlyReport read(String named, Texts text) {
         OrganisationId brand = unitOfWork.user().organisation();
         List<YearMonth> months = choices();
-        ZoneId zone = unitOfWork.inOwnDatabase(SiteQueries::zone);
+        ZoneId zone = unitOfWork.inTransaction(siteQueries::zone);
         long start = MonthQueries.start(months.getFirst(), zone);
         YearMonth usual = months.get(organisations.find(brand).orElseThrow().createdAt() < start ? 1 : 0);
         YearMonth month = months.stream()

@@ -15,6 +15,7 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import org.hibernate.Session;
 
 /** Tells open pages what is new in the signed-in organisation. */
 @ApplicationScoped
@@ -68,6 +69,7 @@ public class ChangeMarkQueries {
     private final Clock clock;
     private final Instance<FollowedTable> tables;
     private final VisibleTransportQueries visibleTransportQueries;
+    private final Session session;
 
     @Inject
     ChangeMarkQueries(
@@ -75,33 +77,39 @@ public class ChangeMarkQueries {
             CurrentUser user,
             Clock clock,
             Instance<FollowedTable> tables,
-            VisibleTransportQueries visibleTransportQueries) {
+            VisibleTransportQueries visibleTransportQueries,
+            Session session) {
         this.tables = tables;
         this.visibleTransportQueries = visibleTransportQueries;
         this.databases = databases;
         this.user = user;
         this.clock = clock;
+        this.session = session;
     }
 
     /** A text that differs after a change that pages show. Blocks without anything for this organisation leave it as it is. */
     public String stamp() {
         SignedIn who = user.required();
         String own = databases
-                .of(
+                .inTransaction(
                         who.organisation(),
-                        Sql.of(
-                                OWN,
-                                ReadModelQueries.rightsHeight(),
-                                Duration.ofMillis(clock.millis()).toDays(),
-                                SupplyShipmentRepository.OPEN_COUNT,
-                                Sql.joined(
-                                        ", ",
-                                        tables.stream()
-                                                .map(FollowedTable::stamp)
-                                                .toList()))::texts)
+                        () -> Sql.of(
+                                        OWN,
+                                        ReadModelQueries.rightsHeight(),
+                                        Duration.ofMillis(clock.millis()).toDays(),
+                                        SupplyShipmentRepository.OPEN_COUNT,
+                                        Sql.joined(
+                                                ", ",
+                                                tables.stream()
+                                                        .map(FollowedTable::stamp)
+                                                        .toList()))
+                                .texts(session))
                 .getFirst();
         return who.has(Role.OPERATOR)
-                ? own + "/" + databases.control(Sql.of(OF_OPERATORS)::texts).getFirst()
+                ? own + "/"
+                        + databases
+                                .inControlTransaction(() -> Sql.of(OF_OPERATORS).texts(session))
+                                .getFirst()
                 : own;
     }
 
@@ -112,15 +120,16 @@ public class ChangeMarkQueries {
 
     /** The number of jobs that wait or run. */
     public long openJobs() {
-        return databases.of(
+        return databases.inTransaction(
                 user.required().organisation(),
-                Sql.of("SELECT COUNT(*) FROM job WHERE state IN ('WAITING', 'RUNNING')")::number);
+                () -> Sql.of("SELECT COUNT(*) FROM job WHERE state IN ('WAITING', 'RUNNING')")
+                        .number(session));
     }
 
     /** The newest movements, newest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public List<Happening> newest() {
-        return databases.of(user.required().organisation(), session -> {
+        return databases.inTransaction(user.required().organisation(), () -> {
             List<Long> leaves = Sql.of(
                             "SELECT leaf_index FROM rm_event WHERE part = 0 AND (from_party = '' OR to_party <> author) ORDER BY leaf_index DESC LIMIT ?",
                             NEWEST_MAX)

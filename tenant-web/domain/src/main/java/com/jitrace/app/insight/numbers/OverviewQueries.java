@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.goods.arrival.ArrivalQueries;
-import com.jitrace.app.insight.stock.GoodsFilter;
+import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -34,7 +34,8 @@ public class OverviewQueries {
     private static final int OFTEN_CHECKED_MAX = 10;
 
     /** Paging, sorting and searching a table of sums would otherwise read all goods again. */
-    private static final QueryCache.Query<Map<String, Figures>> GOODS = sumsOver("rm_holding", ArrivalQueries.CONFIRMATIONS);
+    private static final QueryCache.Query<Map<String, Figures>> GOODS =
+            sumsOver("rm_holding", ArrivalQueries.CONFIRMATIONS);
 
     private static final QueryCache.Query<Map<String, Figures>> SALES = sumsOver("rm_sale");
     private static final QueryCache.Query<Map<String, Figures>> CHECKS = sumsOver("check_day");
@@ -61,14 +62,28 @@ public class OverviewQueries {
     private final CurrentUser user;
     private final Clock clock;
     private final QueryCache cache;
+    private final Session session;
+    private final CheckHistoryRepository checkHistoryRepository;
+    private final ArrivalQueries.Factory arrivalQueriesFactory;
 
     @Inject
-    OverviewQueries(Databases databases, GoodsNameQueries goodsNameQueries, CurrentUser user, Clock clock, QueryCache cache) {
+    OverviewQueries(
+            Databases databases,
+            GoodsNameQueries goodsNameQueries,
+            CurrentUser user,
+            Clock clock,
+            QueryCache cache,
+            Session session,
+            CheckHistoryRepository checkHistoryRepository,
+            ArrivalQueries.Factory arrivalQueriesFactory) {
         this.cache = cache;
         this.databases = databases;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
         this.clock = clock;
+        this.session = session;
+        this.checkHistoryRepository = checkHistoryRepository;
+        this.arrivalQueriesFactory = arrivalQueriesFactory;
     }
 
     /** By region or country; "" where none is known. Goods on the way count where they left, delivered ones at their receiver. */
@@ -114,26 +129,26 @@ public class OverviewQueries {
                 CHECKS_MIN,
                 goodsNameQueries.batches("", product),
                 OFTEN_CHECKED_MAX);
-        return databases.of(
+        return databases.inTransaction(
                 user.required().organisation(),
-                session -> query.list(
+                () -> query.list(
                         session,
                         row -> new CheckedItem(row.getString(1), row.getInt(2), row.getInt(3), row.getInt(4))));
     }
 
     /** The checks of an item; none unless it is the signed-in brand's. */
     public History checksOf(String ref, int index) {
-        return databases.of(
-                user.required().organisation(), session -> new CheckHistoryRepository(session).of(ref, index, clock.millis()));
+        return databases.inTransaction(
+                user.required().organisation(), () -> checkHistoryRepository.of(ref, index, clock.millis()));
     }
 
     private Sql placeOfGoods(ArrivalQueries arrivals) {
-        return databases.read(user.required().organisation(), arrivals::place);
+        return databases.readOnly(user.required().organisation(), arrivals::place);
     }
 
     private Sums goods(Function<ArrivalQueries, Sql> key, Cut cut) {
-        ArrivalQueries arrivals =
-                databases.read(user.required().organisation(), new ArrivalQueries("rm_holding", clock.millis())::prepared);
+        ArrivalQueries arrivals = databases.readOnly(
+                user.required().organisation(), arrivalQueriesFactory.create("rm_holding", clock.millis())::prepared);
         return new Sums(
                 GOODS,
                 Sql.of(
@@ -145,8 +160,8 @@ public class OverviewQueries {
                         goodsNameQueries.followed(),
                         goodsNameQueries.batches("", cut.product()),
                         cut.place().isEmpty()
-                                ? GoodsFilter.at("")
-                                : GoodsFilter.at(cut.place(), placeOfGoods(arrivals))));
+                                ? GoodsListQueries.at("")
+                                : GoodsListQueries.at(cut.place(), placeOfGoods(arrivals))));
     }
 
     private Sums sales(String key, Cut cut) {
@@ -173,7 +188,7 @@ public class OverviewQueries {
         return Sql.of(
                 "epoch_day > ? AND ?",
                 Duration.ofMillis(clock.millis()).toDays() - cut.days(),
-                GoodsFilter.at(cut.place()));
+                GoodsListQueries.at(cut.place()));
     }
 
     /** A query that names each partner has about 100 KB. */
@@ -182,19 +197,20 @@ public class OverviewQueries {
     }
 
     private Map<String, Figures> read(Sums... all) {
-        return databases.read(user.required().organisation(), session -> {
+        return databases.readOnly(user.required().organisation(), () -> {
             // an open page is renewed only once for a change at another web node
-            cache.recheck(session);
+            cache.recheck();
             return Arrays.stream(all)
-                    .flatMap(sums -> cache
-                            .get(session, sums.kind(), sums.query().asKey(), () -> figures(session, sums.query()))
-                            .entrySet()
-                            .stream())
+                    .flatMap(sums ->
+                            cache
+                                    .get(sums.kind(), sums.query().asKey(), () -> figures(sums.query()))
+                                    .entrySet()
+                                    .stream())
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Figures::plus));
         });
     }
 
-    private static Map<String, Figures> figures(Session session, Sql query) {
+    private Map<String, Figures> figures(Sql query) {
         return query
                 .list(
                         session,

@@ -21,7 +21,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
@@ -40,14 +40,22 @@ public class SearchQueries {
     private final ReadModelQueries readModelQueries;
     private final GoodsNameQueries goodsNameQueries;
     private final CurrentUser user;
+    private final Session session;
 
     @Inject
-    SearchQueries(Databases databases, CodeLookup codes, ReadModelQueries readModelQueries, GoodsNameQueries goodsNameQueries, CurrentUser user) {
+    SearchQueries(
+            Databases databases,
+            CodeLookup codes,
+            ReadModelQueries readModelQueries,
+            GoodsNameQueries goodsNameQueries,
+            CurrentUser user,
+            Session session) {
         this.databases = databases;
         this.codes = codes;
         this.readModelQueries = readModelQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
+        this.session = session;
     }
 
     public List<Hit> find(String typed) {
@@ -118,7 +126,7 @@ public class SearchQueries {
     }
 
     private boolean isKnown(String ref, int index) {
-        return read(session -> !readModelQueries.state(session, ref, index).status().isEmpty());
+        return read(() -> !readModelQueries.state(ref, index).status().isEmpty());
     }
 
     private String product(String ref) {
@@ -143,9 +151,11 @@ public class SearchQueries {
     }
 
     private List<Hit> orders(SearchText text) {
-        return read(
-                        Sql.of("SELECT ref FROM rm_holding WHERE ref = ? AND ? LIMIT 1", text.ref(), goodsNameQueries.followed())
-                                ::texts)
+        return read(() -> Sql.of(
+                                "SELECT ref FROM rm_holding WHERE ref = ? AND ? LIMIT 1",
+                                text.ref(),
+                                goodsNameQueries.followed())
+                        .texts(session))
                 .stream()
                 .map(ref -> new Hit(Hit.Kind.ORDER, ref, ref, product(ref), false))
                 .toList();
@@ -170,12 +180,17 @@ public class SearchQueries {
     private List<Hit> products(String text) {
         List<Hit> own = rows(
                 Hit.Kind.PRODUCT,
-                Sql.of("SELECT id, name, gtin, FALSE FROM product p WHERE ? ORDER BY name", GoodsNameQueries.named(text)));
+                Sql.of(
+                        "SELECT id, name, gtin, FALSE FROM product p WHERE ? ORDER BY name",
+                        GoodsNameQueries.named(text)));
         if (!own.isEmpty()) {
             return own;
         }
-        List<String> refs = read(Sql.of(
-                "SELECT DISTINCT ref FROM rm_holding WHERE ? AND ?", goodsNameQueries.followed(), goodsNameQueries.batches(text, ""))::texts);
+        List<String> refs = read(() -> Sql.of(
+                        "SELECT DISTINCT ref FROM rm_holding WHERE ? AND ?",
+                        goodsNameQueries.followed(),
+                        goodsNameQueries.batches(text, ""))
+                .texts(session));
         return goodsNameQueries.products(refs).values().stream()
                 .distinct()
                 .sorted(Comparator.comparing(GoodsNameQueries.BatchProduct::name))
@@ -208,14 +223,14 @@ public class SearchQueries {
     }
 
     private List<Hit> rows(Hit.Kind kind, Sql query) {
-        return read(session -> Sql.of("? LIMIT ?", query, HITS_OF_A_KIND_MAX)
+        return read(() -> Sql.of("? LIMIT ?", query, HITS_OF_A_KIND_MAX)
                 .list(
                         session,
                         row -> new Hit(kind, row.getString(1), row.getString(2), row.getString(3), row.getBoolean(4))));
     }
 
-    private <T> T read(Function<Session, T> query) {
-        return databases.of(user.required().organisation(), query);
+    private <T> T read(Supplier<T> query) {
+        return databases.inTransaction(user.required().organisation(), query);
     }
 
     private boolean lacks(Role... roles) {

@@ -2,7 +2,7 @@ package com.jitrace.app.insight.search;
 
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.text.ItemNumbers;
 import java.text.Normalizer;
 import java.util.Locale;
@@ -31,7 +31,7 @@ record SearchText(String text) {
 
     /** The batch, if the text is the beginning of a code. */
     String ref() {
-        String code = Sql.ascii(code()).toUpperCase(Locale.ROOT);
+        String code = AsciiColumn.searchValue(code()).toUpperCase(Locale.ROOT);
         return code.substring(0, Math.min(code.length(), REF_CHARACTERS));
     }
 }

@@ -8,7 +8,6 @@ import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecalledItemQueries;
-import com.jitrace.app.sync.readmodel.RunRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -16,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Counts the recalled items in the rows of a list. It reads the brand's read model, because only the brand sees every lot. */
 @ApplicationScoped
@@ -25,12 +23,21 @@ public class CountingRecalled {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final CurrentUser user;
+    private final GoodsFilterQueries goodsFilterQueries;
+    private final RecalledItemQueries.Factory recalledItemQueriesFactory;
 
     @Inject
-    CountingRecalled(Databases databases, ReadModelQueries readModelQueries, CurrentUser user) {
+    CountingRecalled(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            CurrentUser user,
+            GoodsFilterQueries goodsFilterQueries,
+            RecalledItemQueries.Factory recalledItemQueriesFactory) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.user = user;
+        this.goodsFilterQueries = goodsFilterQueries;
+        this.recalledItemQueriesFactory = recalledItemQueriesFactory;
     }
 
     /**
@@ -43,28 +50,22 @@ public class CountingRecalled {
         products.entrySet().stream()
                 .collect(Collectors.groupingBy(
                         one -> one.getValue().brand(), Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
-                .forEach((brand, refs) ->
-                        recalled.putAll(databases.of(brand, session -> new RecalledItemQueries(readModelQueries, session).of(refs))));
+                .forEach((brand, refs) -> recalled.putAll(databases.inTransaction(
+                        brand,
+                        () -> recalledItemQueriesFactory
+                                .create(readModelQueries)
+                                .of(refs))));
         List<GoodsGroup> touched = groups.stream()
                 .filter(group -> group.status().equals(ItemState.RELEASED) && recalled.containsKey(group.ref()))
                 .toList();
         return touched.isEmpty()
                 ? Map.of()
-                : databases.of(
+                : databases.inTransaction(
                         user.required().organisation(),
-                        session -> touched.stream()
+                        () -> touched.stream()
                                 .collect(Collectors.toMap(
                                         group -> group,
-                                        group -> count(
-                                                session, group, recalled.getOrDefault(group.ref(), new BitSet())))));
-    }
-
-    private static long count(Session session, GoodsGroup group, BitSet recalled) {
-        return new RunRepository(session)
-                .unmarkedWhere(group.condition()).stream()
-                        .mapToLong(
-                                row -> recalled.get(row.run().first(), row.run().last() + 1)
-                                        .cardinality())
-                        .sum();
+                                        group -> goodsFilterQueries.count(
+                                                group, recalled.getOrDefault(group.ref(), new BitSet())))));
     }
 }

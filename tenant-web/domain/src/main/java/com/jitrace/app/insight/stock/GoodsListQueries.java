@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.RunRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -34,23 +36,41 @@ import org.hibernate.Session;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class GoodsListQueries {
+
     /** Counting takes longer than reading a page, and paging or sorting does not change the result. A query may name each partner. */
-    private static final QueryCache.Query<Long> TOTAL =
-            new QueryCache.Query<>(total -> 100_000, "rm_holding", "product", "code_batch", ArrivalQueries.CONFIRMATIONS);
+    private static final QueryCache.Query<Long> TOTAL = new QueryCache.Query<>(
+            total -> 100_000, "rm_holding", "product", "code_batch", ArrivalQueries.CONFIRMATIONS);
 
     private final Databases databases;
     private final GoodsNameQueries goodsNameQueries;
     private final CurrentUser user;
     private final Clock clock;
     private final QueryCache cache;
+    private final Session session;
+    private final ArrivalQueries.Factory arrivalQueriesFactory;
+    private final GoodsFilterQueries goodsFilterQueries;
+    private final RunRepository runRepository;
 
     @Inject
-    GoodsListQueries(Databases databases, GoodsNameQueries goodsNameQueries, CurrentUser user, Clock clock, QueryCache cache) {
+    GoodsListQueries(
+            Databases databases,
+            GoodsNameQueries goodsNameQueries,
+            CurrentUser user,
+            Clock clock,
+            QueryCache cache,
+            Session session,
+            ArrivalQueries.Factory arrivalQueriesFactory,
+            GoodsFilterQueries goodsFilterQueries,
+            RunRepository runRepository) {
         this.cache = cache;
         this.databases = databases;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
         this.clock = clock;
+        this.session = session;
+        this.arrivalQueriesFactory = arrivalQueriesFactory;
+        this.goodsFilterQueries = goodsFilterQueries;
+        this.runRepository = runRepository;
     }
 
     public ListRows<GoodsRow> list(GoodsFilter filter, ListQuery query) {
@@ -60,13 +80,14 @@ public class GoodsListQueries {
         GoodsOrder order = new GoodsOrder(query, databases, self, goodsNameQueries);
         if (query.rowsMax() > ListQuery.PAGE_ROWS_MAX) {
             // an export's count and rows are those of one moment
-            SqlList all = order.of(condition);
-            return databases.of(self, session -> all.read(session, query, rest -> rows(session, movable, rest)));
+            SqlList all = goodsFilterQueries.of(order, condition);
+            return databases.inTransaction(self, () -> all.read(session, query, rest -> rows(movable, rest)));
         }
         long total = total(filter, "COUNT(*)", condition);
-        Function<Sql, ListRows<GoodsRow>> among = some -> order.of(some)
-                .read(total, query, rest -> databases.read(self, session -> rows(session, movable, rest)));
-        return order.beginning()
+        Function<Sql, ListRows<GoodsRow>> among = some -> goodsFilterQueries
+                .of(order, some)
+                .read(total, query, rest -> databases.readOnly(self, () -> rows(movable, rest)));
+        return beginning(order)
                 .map(first -> among.apply(Sql.of("? AND ?", condition, first)))
                 .filter(page -> page.rows().size() == Math.min(query.rowsMax(), total - page.offset()))
                 .orElseGet(() -> among.apply(condition));
@@ -75,11 +96,11 @@ public class GoodsListQueries {
     /** Incoming goods depend on further tables, and are found by an index. */
     private long total(GoodsFilter filter, String expression, Sql condition) {
         Sql query = Sql.of("SELECT " + expression + " FROM rm_holding WHERE ?", condition);
-        return databases.read(user.required().organisation(), session -> {
-            cache.recheck(session);
+        return databases.readOnly(user.required().organisation(), () -> {
+            cache.recheck();
             return filter.stage() == GoodsFilter.Stage.INCOMING
                     ? query.number(session)
-                    : cache.get(session, TOTAL, query.asKey(), () -> query.number(session));
+                    : cache.get(TOTAL, query.asKey(), () -> query.number(session));
         });
     }
 
@@ -88,23 +109,20 @@ public class GoodsListQueries {
         Sql source =
                 Sql.of("rm_holding WHERE ? ORDER BY since, " + GoodsOrder.KEY + " LIMIT ?", condition(filter), rowsMax);
         Sql movable = movable();
-        return databases.of(user.required().organisation(), session -> rows(session, movable, source));
+        return databases.inTransaction(user.required().organisation(), () -> rows(movable, source));
     }
 
     /** Newest first, for programs; it counts only the first rows. */
     public ListPage<GoodsRow> page(GoodsFilter filter, int number) {
         Sql source = Sql.of("rm_holding WHERE ?", condition(filter));
         Sql movable = movable();
-        return databases.of(
+        return databases.inTransaction(
                 user.required().organisation(),
-                session -> ListPage.read(
+                () -> ListPage.read(
                         session,
                         source,
                         number,
-                        limit -> rows(
-                                session,
-                                movable,
-                                Sql.of("? ORDER BY " + GoodsOrder.NEWEST_FIRST + " ?", source, limit))));
+                        limit -> rows(movable, Sql.of("? ORDER BY " + GoodsOrder.NEWEST_FIRST + " ?", source, limit))));
     }
 
     /** The number of items that fit. */
@@ -119,14 +137,17 @@ public class GoodsListQueries {
 
     private Sql condition(GoodsFilter filter) {
         ArrivalQueries arrivals = filter.dependsOnArrivals()
-                ? databases.read(user.required().organisation(), arrivals()::prepared)
+                ? databases.readOnly(user.required().organisation(), arrivals()::prepared)
                 : arrivals();
-        return filter.condition(
-                goodsNameQueries, arrivals, () -> databases.of(user.required().organisation(), arrivals::place));
+        return condition(
+                filter,
+                goodsNameQueries,
+                arrivals,
+                () -> databases.inTransaction(user.required().organisation(), arrivals::place));
     }
 
     private ArrivalQueries arrivals() {
-        return new ArrivalQueries("rm_holding", clock.millis());
+        return arrivalQueriesFactory.create("rm_holding", clock.millis());
     }
 
     /** The labels of the outermost cases and pallets in which these groups are on their way to this organisation. */
@@ -146,9 +167,9 @@ public class GoodsListQueries {
                   LEFT JOIN unit_label l ON l.unit_id = COALESCE(d.id, c.id, b.id, a.id)
                 WHERE r.addressee IN (?) AND r.ref IN (?) ORDER BY label""", goodsNameQueries.ownParties(), refs);
         return databases
-                .of(
+                .inTransaction(
                         user.required().organisation(),
-                        session -> query.list(session, row -> Map.entry(group(row), row.getString(6))))
+                        () -> query.list(session, row -> Map.entry(group(row), row.getString(6))))
                 .stream()
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
@@ -156,7 +177,7 @@ public class GoodsListQueries {
 
     /** The countries in which it has seen goods, and those to which goods were sent. */
     public List<String> countries() {
-        return databases.read(user.required().organisation(), GoodsListQueries::places).stream()
+        return databases.readOnly(user.required().organisation(), this::places).stream()
                 .filter(place -> !place.isEmpty())
                 .map(region -> region.substring(0, 2))
                 .distinct()
@@ -164,8 +185,8 @@ public class GoodsListQueries {
     }
 
     /** Each query reads one entry of an index for each value, and not all goods. */
-    private static List<String> places(Session session) {
-        Map<String, String> destinations = ArrivalQueries.destinations(session);
+    private List<String> places() {
+        Map<String, String> destinations = arrivalQueriesFactory.destinations();
         return Stream.concat(
                         Sql.of("SELECT DISTINCT place FROM rm_holding").texts(session).stream(),
                         Sql.of("SELECT DISTINCT addressee FROM rm_holding").texts(session).stream()
@@ -198,24 +219,23 @@ public class GoodsListQueries {
 
     private Optional<Selection> select(Sql condition, Predicate<List<GoodsRow>> asShown, Predicate<String> wanted) {
         Sql movable = movable();
-        return databases.of(user.required().organisation(), session -> {
-            List<GoodsRow> rows = rows(session, movable, Sql.of("rm_holding WHERE ? AND ?", condition, movable));
+        return databases.inTransaction(user.required().organisation(), () -> {
+            List<GoodsRow> rows = rows(movable, Sql.of("rm_holding WHERE ? AND ?", condition, movable));
             if (!asShown.test(rows)) {
                 return Optional.empty();
             }
             return Optional.of(new Selection.OfRanges(rows.stream()
                     .filter(row -> wanted.test(row.key()))
-                    .flatMap(row -> ranges(session, row.group()).stream())
+                    .flatMap(row -> ranges(row.group()).stream())
                     .toList()));
         });
     }
 
-    private static List<Selection.Range> ranges(Session session, GoodsGroup group) {
-        return new RunRepository(session)
-                .unmarkedWhere(group.condition()).stream()
-                        .map(row -> new Selection.Range(
-                                row.ref(), row.run().first(), row.run().last()))
-                        .toList();
+    private List<Selection.Range> ranges(GoodsGroup group) {
+        return runRepository.unmarkedWhere(ItemQueries.condition(group)).stream()
+                .map(row -> new Selection.Range(
+                        row.ref(), row.run().first(), row.run().last()))
+                .toList();
     }
 
     /** Items that are not released have no holder, and stand only in their brand's read model. */
@@ -226,7 +246,7 @@ public class GoodsListQueries {
                 goodsNameQueries.ownParties());
     }
 
-    private List<GoodsRow> rows(Session session, Sql movable, Sql source) {
+    private List<GoodsRow> rows(Sql movable, Sql source) {
         return Sql.of(
                         "SELECT " + GoodsOrder.KEY + ", items, since, ?, usual_millis, ?, ? FROM ?",
                         arrivals().isLate(),
@@ -247,5 +267,50 @@ public class GoodsListQueries {
 
     static GoodsGroup group(ResultSet row) throws SQLException {
         return new GoodsGroup(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5));
+    }
+
+    /** @param placeOfRow read only if the filter names a place */
+    static Sql condition(
+            GoodsFilter filter, GoodsNameQueries goodsNameQueries, ArrivalQueries arrivals, Supplier<Sql> placeOfRow) {
+        List<String> holders = filter.holder().equals(GoodsFilter.SELF)
+                ? goodsNameQueries.ownParties()
+                : List.of(Sql.ascii(filter.holder()));
+        return Sql.of(
+                        "? AND ? AND ? AND ?",
+                        GoodsFilterQueries.stage(filter, goodsNameQueries, arrivals),
+                        goodsNameQueries.followed(),
+                        goodsNameQueries.batches(filter.text(), filter.product()),
+                        filter.place().isEmpty() ? at("") : at(filter.place(), placeOfRow.get()))
+                .andIf(
+                        !filter.holder().isEmpty(),
+                        "custodian IN (?) AND NOT ? OR addressee IN (?) OR ? AND custodian = ''",
+                        holders,
+                        arrivals.isDelivered(),
+                        holders,
+                        filter.holder().equals(GoodsFilter.SELF));
+    }
+
+    /** The condition for rows in this country or region; for all rows if it is "". */
+    public static Sql at(String place) {
+        return at(place, Sql.of("place"));
+    }
+
+    /** The same for rows whose place is this expression. */
+    public static Sql at(String place, Sql ofRow) {
+        return place.isEmpty()
+                ? Sql.of("TRUE")
+                : Sql.of(place.length() == 2 ? "LEFT(?, 2) = ?" : "? = ?", ofRow, Sql.ascii(place));
+    }
+
+    /** For an order by names, which no index has: a condition for the rows with which it begins. If they fill a page, the others need no sorting. */
+    Optional<Sql> beginning(GoodsOrder order) {
+        return switch (order.query().sort()) {
+            case "product" -> Optional.of(goodsFilterQueries.ofFirstProducts(order));
+            case "holder" ->
+                Optional.of(order.holders())
+                        .filter(all -> all.size() > GoodsOrder.FIRST_HOLDERS)
+                        .map(order::ofFirstHolders);
+            default -> Optional.empty();
+        };
     }
 }

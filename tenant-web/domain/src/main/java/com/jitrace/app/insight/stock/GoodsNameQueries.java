@@ -1,6 +1,6 @@
 package com.jitrace.app.insight.stock;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
 /** The parties and products that the signed-in organisation knows by name, read once in a request. */
@@ -47,15 +48,22 @@ public class GoodsNameQueries {
     private @Nullable Map<String, String> others;
     private @Nullable PartnerDirectory directory;
     private final QueryCache cache;
+    private final Session session;
 
     @Inject
     GoodsNameQueries(
-            Databases databases, Organisations organisations, Partners partners, CurrentUser user, QueryCache cache) {
+            Databases databases,
+            Organisations organisations,
+            Partners partners,
+            CurrentUser user,
+            QueryCache cache,
+            Session session) {
         this.cache = cache;
         this.databases = databases;
         this.organisations = organisations;
         this.partners = partners;
         this.user = user;
+        this.session = session;
     }
 
     private List<Party> own() {
@@ -117,13 +125,12 @@ public class GoodsNameQueries {
     /** The organisation's own products, by their id. */
     public Map<String, BatchProduct> ownProducts() {
         OrganisationId self = user.required().organisation();
-        return databases.read(
+        return databases.readOnly(
                 self,
-                session -> cache.get(
-                        session,
+                () -> cache.get(
                         OWN_PRODUCTS,
                         List.of(),
-                        () -> Catalogue.allNames()
+                        () -> ProductRepository.allNames()
                                 .list(
                                         session,
                                         row -> new BatchProduct(
@@ -140,9 +147,9 @@ public class GoodsNameQueries {
                 refs);
         for (Party party : refs.isEmpty() ? List.<Party>of() : own()) {
             databases
-                    .read(
+                    .readOnly(
                             party.tenant(),
-                            session -> query.list(
+                            () -> query.list(
                                     session,
                                     row -> Map.entry(
                                             row.getString(1),
@@ -171,10 +178,11 @@ public class GoodsNameQueries {
 
     private Sql among(Sql refs) {
         OrganisationId self = user.required().organisation();
-        List<String> own = databases.read(self, Sql.of("? LIMIT ?", refs, NAMED_BATCHES_MAX)::texts);
+        List<String> own = databases.readOnly(
+                self, () -> Sql.of("? LIMIT ?", refs, NAMED_BATCHES_MAX).texts(session));
         List<String> others = own().stream()
                 .filter(party -> !party.tenant().equals(self))
-                .flatMap(party -> databases.read(party.tenant(), refs::texts).stream())
+                .flatMap(party -> databases.readOnly(party.tenant(), () -> refs.texts(session)).stream())
                 .toList();
         return own.size() < NAMED_BATCHES_MAX
                 ? Sql.of(

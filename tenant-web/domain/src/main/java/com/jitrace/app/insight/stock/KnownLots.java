@@ -3,8 +3,8 @@ package com.jitrace.app.insight.stock;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.RunRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -23,30 +23,39 @@ public class KnownLots {
 
     private final Databases databases;
     private final GoodsNameQueries goodsNameQueries;
+    private final LotRepository lotRepository;
+    private final ItemQueries itemQueries;
+    private final RunRepository runRepository;
 
     @Inject
-    KnownLots(Databases databases, GoodsNameQueries goodsNameQueries) {
+    KnownLots(
+            Databases databases,
+            GoodsNameQueries goodsNameQueries,
+            LotRepository lotRepository,
+            ItemQueries itemQueries,
+            RunRepository runRepository) {
         this.databases = databases;
         this.goodsNameQueries = goodsNameQueries;
+        this.lotRepository = lotRepository;
+        this.itemQueries = itemQueries;
+        this.runRepository = runRepository;
     }
 
     /** @param index from 0 */
     public Optional<String> of(String ref, int index) {
-        Sql lot = Sql.of(
-                "SELECT lot FROM rm_run WHERE ref = ? AND first_index <= ? ORDER BY first_index DESC LIMIT 1",
-                ref,
-                index);
+
         return goodsNameQueries.products(List.of(ref)).values().stream()
                 .flatMap(product ->
                         databases
-                                .read(product.brand(), session -> LotRepository.labels(session, lot.texts(session)))
+                                .readOnly(product.brand(), () -> lotRepository.labels(itemQueries.lotOf(ref, index)))
                                 .values()
                                 .stream())
                 .findFirst();
     }
 
     /** @param products of the groups' batches */
-    public Map<GoodsGroup, Set<String>> among(List<GoodsGroup> groups, Map<String, GoodsNameQueries.BatchProduct> products) {
+    public Map<GoodsGroup, Set<String>> among(
+            List<GoodsGroup> groups, Map<String, GoodsNameQueries.BatchProduct> products) {
         Map<GoodsGroup, Set<String>> all = new HashMap<>();
         List<String> states = groups.stream().map(GoodsGroup::status).distinct().toList();
         products.entrySet().stream()
@@ -55,7 +64,7 @@ public class KnownLots {
                 .forEach((brand, refs) -> {
                     List<GroupLot> found = read(brand, refs, states);
                     Set<String> ids = found.stream().map(GroupLot::lot).collect(Collectors.toSet());
-                    Map<String, String> labels = databases.read(brand, session -> LotRepository.labels(session, ids));
+                    Map<String, String> labels = databases.readOnly(brand, () -> lotRepository.labels(ids));
                     found.forEach(one -> Optional.ofNullable(labels.get(one.lot()))
                             .ifPresent(all.computeIfAbsent(one.group(), group -> new TreeSet<>())::add));
                 });
@@ -63,7 +72,7 @@ public class KnownLots {
     }
 
     private List<GroupLot> read(OrganisationId brand, List<String> refs, List<String> statuses) {
-        return databases.read(brand, session -> new RunRepository(session).states(refs, statuses)).stream()
+        return databases.readOnly(brand, () -> runRepository.states(refs, statuses)).stream()
                 .filter(one -> !one.state().lot().isEmpty())
                 .map(one -> new GroupLot(
                         GoodsGroup.of(one.ref(), one.state()), one.state().lot()))

@@ -1,6 +1,6 @@
 package com.jitrace.app.insight.stock;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -28,27 +28,34 @@ public class ListingRights {
     private final Organisations organisations;
     private final ReadModelQueries readModelQueries;
     private final CurrentUser user;
+    private final ProductRepository productRepository;
 
     @Inject
-    ListingRights(Databases databases, Organisations organisations, ReadModelQueries readModelQueries, CurrentUser user) {
+    ListingRights(
+            Databases databases,
+            Organisations organisations,
+            ReadModelQueries readModelQueries,
+            CurrentUser user,
+            ProductRepository productRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.user = user;
+        this.productRepository = productRepository;
     }
 
     public List<Right> all() {
         OrganisationId self = user.required().organisation();
-        List<CertifiedAuthorisation> given = databases.of(self, readModelQueries::authorisations);
+        List<CertifiedAuthorisation> given = databases.inTransaction(self, readModelQueries::authorisations);
         List<Right> all = new ArrayList<>();
         for (Party party : organisations.parties(self, PartyScope.NOT_DECLINED)) {
             String brand =
                     organisations.find(party.tenant()).map(Organisation::name).orElse("");
-            all.addAll(databases.of(
+            all.addAll(databases.inTransaction(
                     party.tenant(),
-                    session -> given.stream()
+                    () -> given.stream()
                             .filter(one -> one.toParty().equals(party.id()))
-                            .map(one -> new Right(brand, one, Catalogue.names(session, one.products())))
+                            .map(one -> new Right(brand, one, productRepository.names(one.products())))
                             .toList()));
         }
         return all;

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.feature.UsedFeatureQueries;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.RequestScoped;
@@ -17,6 +17,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.Set;
+import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
 /** What the signed-in person's organisation works with, which decides what the console offers; read once in a request. */
@@ -60,21 +61,31 @@ public class OwnTradeQueries {
     private final CurrentUser user;
     private @Nullable Profile profile;
     private final UsedFeatureQueries usedFeatureQueries;
+    private final Session session;
+    private final OrganisationRepository organisationRepository;
 
     @Inject
-    OwnTradeQueries(Databases databases, SiteQueries siteQueries, CurrentUser user, UsedFeatureQueries usedFeatureQueries) {
+    OwnTradeQueries(
+            Databases databases,
+            SiteQueries siteQueries,
+            CurrentUser user,
+            UsedFeatureQueries usedFeatureQueries,
+            Session session,
+            OrganisationRepository organisationRepository) {
         this.usedFeatureQueries = usedFeatureQueries;
         this.databases = databases;
         this.siteQueries = siteQueries;
         this.user = user;
+        this.session = session;
+        this.organisationRepository = organisationRepository;
     }
 
     public Profile profile() {
         if (profile == null && user.who().isPresent()) {
             SignedIn who = user.required();
-            Profile read = databases.of(
+            Profile read = databases.inTransaction(
                     who.organisation(),
-                    session -> Sql.of(QUERY, who.accountId(), ReadModelQueries.anyAuthorisationFor("release"))
+                    () -> Sql.of(QUERY, who.accountId(), ReadModelQueries.anyAuthorisationFor("release"))
                             .list(
                                     session,
                                     row -> new Profile(
@@ -85,7 +96,7 @@ public class OwnTradeQueries {
                                             true,
                                             row.getBoolean(6),
                                             ZoneId.of(row.getString(4)),
-                                            usedFeatureQueries.in(session)))
+                                            usedFeatureQueries.in()))
                             .getFirst());
             profile = new Profile(
                     read.parts(),
@@ -93,8 +104,8 @@ public class OwnTradeQueries {
                     read.shop() && siteQueries.of(who).filter(Site::sells).isPresent(),
                     read.orders(),
                     !who.has(Role.BRAND_ADMIN)
-                            || databases.readControl(
-                                    session -> Organisations.worksForOthers(session, who.organisation())),
+                            || databases.readOnlyControl(
+                                    () -> organisationRepository.worksForOthers(who.organisation())),
                     read.releases(),
                     read.zone(),
                     read.used());

@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -43,12 +43,14 @@ public class ProductListQueries {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
+    private final Session session;
 
     @Inject
-    ProductListQueries(Databases databases, CurrentUser user, Clock clock) {
+    ProductListQueries(Databases databases, CurrentUser user, Clock clock, Session session) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
+        this.session = session;
     }
 
     /** The text is a part of a name, GTIN or SKU. */
@@ -58,7 +60,11 @@ public class ProductListQueries {
                 "product p ? WHERE ?",
                 sortedSums(query.sort()),
                 Sql.of("p.withdrawn = 0")
-                        .andIf(!text.isEmpty(), "? OR p.sku LIKE ?", GoodsNameQueries.named(text), Sql.containing(text)));
+                        .andIf(
+                                !text.isEmpty(),
+                                "? OR p.sku LIKE ?",
+                                GoodsNameQueries.named(text),
+                                Sql.containing(text)));
 
         SqlList list = new SqlList("p.id", source, "p.name, p.id")
                 .sortable("product", "p.name")
@@ -67,7 +73,7 @@ public class ProductListQueries {
                 .sortable("count", "s.total")
                 .sortable("inMarket", "s.total")
                 .sortable("checks", "s.total");
-        return read(session -> list.keys(session, query)).load(ids -> read(session -> rows(session, ids)));
+        return read(() -> list.keys(session, query)).load(ids -> read(() -> rows(ids)));
     }
 
     /** Joins {@code s.total} if the list is sorted by a sum. One pass over a table is faster than a look-up for each product. */
@@ -91,7 +97,7 @@ public class ProductListQueries {
         return Duration.ofMillis(clock.millis()).toDays() - CHECKED_DAYS;
     }
 
-    private List<ProductRow> rows(Session session, List<String> ids) {
+    private List<ProductRow> rows(List<String> ids) {
         String goods =
                 "SELECT product_id, SUM(items) FROM rm_holding WHERE product_id IN (?) AND ? GROUP BY product_id";
         Map<String, Long> codes = Sql.of(goods, ids, true).sums(session);
@@ -113,16 +119,16 @@ public class ProductListQueries {
 
     /** Every product that is not withdrawn, by name. */
     public List<ProductName> names() {
-        return read(session -> Sql.of("SELECT id, gtin, name FROM product WHERE withdrawn = 0 ORDER BY name, id")
+        return read(() -> Sql.of("SELECT id, gtin, name FROM product WHERE withdrawn = 0 ORDER BY name, id")
                 .list(session, row -> new ProductName(row.getString(1), row.getString(2), row.getString(3))));
     }
 
     public long productCount() {
-        return read(Sql.of("SELECT COUNT(*) FROM product")::number);
+        return read(() -> Sql.of("SELECT COUNT(*) FROM product").number(session));
     }
 
     public long orderCount() {
-        return read(Sql.of("SELECT COUNT(*) FROM code_batch")::number);
+        return read(() -> Sql.of("SELECT COUNT(*) FROM code_batch").number(session));
     }
 
     /** The orders of a product, or of all for ""; newest first. */
@@ -132,13 +138,13 @@ public class ProductListQueries {
                 .sortable("batch", "b.ref")
                 .sortable("when", "b.ordered_at")
                 .sortable("count", "b.count");
-        return read(session -> list.keys(session, query))
-                .load(ids -> read(session -> session.findMultiple(CodeBatch.class, ids)));
+        return read(() -> list.keys(session, query))
+                .load(ids -> read(() -> session.findMultiple(CodeBatch.class, ids)));
     }
 
     /** Every order that is on the chain, newest first. */
     public List<OrderName> certifiedOrders() {
-        return read(session -> Sql.of(
+        return read(() -> Sql.of(
                         "SELECT b.ref, p.name FROM rm_batch b JOIN product p ON p.id = b.product_id ORDER BY b.leaf_index DESC")
                 .list(session, row -> new OrderName(row.getString(1), row.getString(2))));
     }
@@ -148,7 +154,7 @@ public class ProductListQueries {
         String last = " FROM rm_run r WHERE r.ref = h.ref AND r.status = 'issued' ORDER BY r.first_index DESC LIMIT 1)";
         Sql query = Sql.of("SELECT h.ref, (SELECT r.first_index" + last + ", (SELECT r.last_index" + last
                 + ", SUM(h.items) FROM rm_holding h WHERE h.status = 'issued' GROUP BY h.ref");
-        return read(session -> query.list(
+        return read(() -> query.list(
                         session,
                         row -> Map.entry(
                                 row.getString(1),
@@ -162,23 +168,25 @@ public class ProductListQueries {
 
     /** Those of these orders that are on the chain. */
     public List<String> certified(List<String> refs) {
-        return read(Sql.of("SELECT ref FROM rm_batch WHERE ref IN (?)", refs)::texts);
+        return read(
+                () -> Sql.of("SELECT ref FROM rm_batch WHERE ref IN (?)", refs).texts(session));
     }
 
     /** The number of an order's items by their status. */
     public Map<String, Long> itemsOf(String ref) {
-        return read(Sql.of(
-                "SELECT status, SUM(items) FROM rm_holding WHERE ref = ? AND product_id <> '' GROUP BY status",
-                Sql.ascii(ref))::sums);
+        return read(() -> Sql.of(
+                        "SELECT status, SUM(items) FROM rm_holding WHERE ref = ? AND product_id <> '' GROUP BY status",
+                        Sql.ascii(ref))
+                .sums(session));
     }
 
-    private <T> T read(Function<Session, T> query) {
-        return databases.of(user.required().organisation(), query);
+    private <T> T read(Supplier<T> query) {
+        return databases.inTransaction(user.required().organisation(), query);
     }
 
     /** The names of these products by their id. */
     public Map<String, String> names(Collection<String> ids) {
-        return read(session -> Sql.of("SELECT id, name FROM product WHERE id IN (?)", ids)
+        return read(() -> Sql.of("SELECT id, name FROM product WHERE id IN (?)", ids)
                         .list(session, row -> Map.entry(row.getString(1), row.getString(2))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

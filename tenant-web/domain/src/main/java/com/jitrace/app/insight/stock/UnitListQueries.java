@@ -35,12 +35,14 @@ public class UnitListQueries {
     private final Databases databases;
     private final GoodsNameQueries goodsNameQueries;
     private final CurrentUser user;
+    private final Session session;
 
     @Inject
-    UnitListQueries(Databases databases, GoodsNameQueries goodsNameQueries, CurrentUser user) {
+    UnitListQueries(Databases databases, GoodsNameQueries goodsNameQueries, CurrentUser user, Session session) {
         this.databases = databases;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
+        this.session = session;
     }
 
     /** The text is a part of the number on the label. */
@@ -59,27 +61,26 @@ public class UnitListQueries {
                 .sortable("state", Sql.of("u.addressee"), Sql.of("u.place"));
         OrganisationId own = user.required().organisation();
         return databases
-                .of(own, session -> list.keys(session, query))
-                .load(ids -> databases.of(own, session -> rows(session, ids)));
+                .inTransaction(own, () -> list.keys(session, query))
+                .load(ids -> databases.inTransaction(own, () -> rows(ids)));
     }
 
-    private static List<UnitRow> rows(Session session, List<String> ids) {
+    private List<UnitRow> rows(List<String> ids) {
         return Sql.of(
                         "SELECT u.id, COALESCE(l.sscc, ''), u.custodian, u.addressee, u.place FROM rm_unit u LEFT JOIN unit_label l ON l.unit_id = u.id WHERE ?",
                         SqlList.inOrder("u.id", ids))
                 .list(
                         session,
                         row -> filled(
-                                session,
                                 row.getString(1),
                                 row.getString(2),
                                 new ItemState.Custody(row.getString(3), row.getString(4), row.getString(5))));
     }
 
-    private static UnitRow filled(Session session, String id, String sscc, ItemState.Custody custody) {
+    private UnitRow filled(String id, String sscc, ItemState.Custody custody) {
         List<String> within = new ArrayList<>(List.of(id));
-        List<String> cases = inside(session, within);
-        for (List<String> level = cases; !level.isEmpty(); level = inside(session, level)) {
+        List<String> cases = inside(within);
+        for (List<String> level = cases; !level.isEmpty(); level = inside(level)) {
             within.addAll(level);
         }
         return new UnitRow(
@@ -87,11 +88,14 @@ public class UnitListQueries {
                 sscc,
                 custody,
                 cases.size(),
-                Sql.of("SELECT ref, SUM(?) FROM rm_run WHERE unit IN (?) GROUP BY ref", RunRepository.UNMARKED_ITEMS, within)
+                Sql.of(
+                                "SELECT ref, SUM(?) FROM rm_run WHERE unit IN (?) GROUP BY ref",
+                                RunRepository.UNMARKED_ITEMS,
+                                within)
                         .sums(session));
     }
 
-    private static List<String> inside(Session session, List<String> units) {
+    private List<String> inside(List<String> units) {
         return Sql.of("SELECT id FROM rm_unit WHERE inside IN (?)", units).texts(session);
     }
 }

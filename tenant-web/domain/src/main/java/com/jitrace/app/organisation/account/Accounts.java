@@ -6,12 +6,9 @@ import com.jitrace.app.organisation.credential.FailedSignInRepository;
 import com.jitrace.app.organisation.credential.Passwords;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.text.Normalizer;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,7 +20,6 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Opens and disables accounts, and finds the account for a password. */
 @ApplicationScoped
@@ -47,19 +43,36 @@ public class Accounts {
     private final SecurityLog log;
     private final FailedSignInRepository failedSignInRepository;
     private final String hashOfNobody;
+    private final AccountQueries accountQueries;
+    private final AccountRepository accountRepository;
+    private final ApiKeyRepository apiKeyRepository;
+    private final InvitationRepository invitationRepository;
     private final Cache<String, Optional<AccountState>> standings = Caffeine.newBuilder()
             .expireAfterWrite(STANDING_KNOWN_FOR)
             .maximumSize(STANDINGS_MAX)
             .build();
 
     @Inject
-    Accounts(Databases databases, Clock clock, RandomGenerator random, SecurityLog log, FailedSignInRepository failedSignInRepository) {
+    Accounts(
+            Databases databases,
+            Clock clock,
+            RandomGenerator random,
+            SecurityLog log,
+            FailedSignInRepository failedSignInRepository,
+            AccountQueries accountQueries,
+            AccountRepository accountRepository,
+            ApiKeyRepository apiKeyRepository,
+            InvitationRepository invitationRepository) {
         this.databases = databases;
         this.clock = clock;
         this.random = random;
         this.log = log;
         this.failedSignInRepository = failedSignInRepository;
         this.hashOfNobody = Passwords.hash("nobody has this password", random);
+        this.accountQueries = accountQueries;
+        this.accountRepository = accountRepository;
+        this.apiKeyRepository = apiKeyRepository;
+        this.invitationRepository = invitationRepository;
     }
 
     /** Opens an organisation's first account, which can invite others; false when the sign-in name is taken. */
@@ -69,12 +82,12 @@ public class Accounts {
     }
 
     boolean openWithHash(OrganisationId organisation, String login, String displayName, String hash, Set<Role> roles) {
-        return databases.control(session -> {
-            if (byLogin(session, login).isPresent()) {
+        return databases.inControlTransaction(() -> {
+            if (accountRepository.findByLogin(login).isPresent()) {
                 return false;
             }
             String id = OrganisationId.random(random).value();
-            session.persist(new Account(id, organisation.value(), login, displayName, hash, roles)
+            accountRepository.insert(new Account(id, organisation.value(), login, displayName, hash, roles)
                     .createdAt(clock.millis())
                     .asAdministrator(roles.contains(Role.OPERATOR) || roles.contains(Role.DISTRIBUTOR)));
             return true;
@@ -104,7 +117,7 @@ public class Accounts {
         }
         // the database takes more spellings as equal, and each of them would have tries of its own
         Optional<Account> found = databases
-                .control(session -> byLogin(session, login))
+                .inControlTransaction(() -> accountRepository.findByLogin(login))
                 .filter(account -> !account.passwordHash().isEmpty()
                         && triesName(account.login()).equals(name));
         String hash = found.map(Account::passwordHash).orElse(hashOfNobody);
@@ -123,9 +136,10 @@ public class Accounts {
 
     /** Empty when the account is disabled, or got another password while the hash was computed. */
     private Optional<SignedIn> unchanged(Account before) {
-        return databases.control(session -> Optional.of(session.find(Account.class, before.id()))
+        return databases.inControlTransaction(() -> Optional.of(
+                        accountRepository.find(before.id()).orElse(null))
                 .filter(now -> !now.disabled() && now.passwordHash().equals(before.passwordHash()))
-                .map(now -> describe(session, now)));
+                .map(now -> accountQueries.describe(now)));
     }
 
     /** Asks a signed-in person for the password again; returns the key of a text when it is not accepted. */
@@ -142,9 +156,10 @@ public class Accounts {
     public Optional<AccountState> standing(String accountId) {
         return standings.get(
                 accountId,
-                id -> databases.control(session -> Optional.ofNullable(session.find(Account.class, id))
+                id -> databases.inControlTransaction(() -> accountRepository
+                        .find(id)
                         .filter(account -> !account.disabled())
-                        .map(account -> new AccountState(describe(session, account), account.version()))));
+                        .map(account -> new AccountState(accountQueries.describe(account), account.version()))));
     }
 
     void disable(Account account) {
@@ -152,12 +167,12 @@ public class Accounts {
     }
 
     /** Ends what a changed account may not keep. Nothing of it comes back with a later change. */
-    void endWhatOutlasts(Session session, Account account, boolean heldOffice) {
+    void endWhatOutlasts(Account account, boolean heldOffice) {
         if (account.disabled()) {
-            ApiKeys.revokeAll(session, account.id(), clock.millis());
+            apiKeyRepository.revokeAll(account.id(), clock.millis());
         }
         if (!account.holdsOffice()) {
-            endGrantsOf(session, account);
+            endGrantsOf(account);
             if (heldOffice) {
                 account.demote(clock.millis());
             }
@@ -165,44 +180,26 @@ public class Accounts {
     }
 
     /** Ends the access that this account has given: its open links, those of people who came in by its provider, and all that names it as grantor. */
-    void endGrantsOf(Session session, Account account) {
+    void endGrantsOf(Account account) {
         account.endGrants();
-        List<String> federated = Sql.of(
-                        "SELECT a.id FROM identity_provider p JOIN account a ON a.organisation_id = p.organisation_id WHERE p.set_by = ? AND a.subject_hash IS NOT NULL",
-                        account.id())
-                .texts(session);
-        endLinks(session, Sql.of("created_by = ? OR created_by IN (?)", account.id(), federated), clock.millis());
+        List<String> federated = accountRepository.federatedThrough(account.id());
+        accountRepository.endLinksOf(account.id(), federated, clock.millis());
         // their sessions end at once, not at the next renewal
-        Sql.of("DELETE FROM provider_grant WHERE account_id IN (?)", federated).execute(session);
-        federated.forEach(id ->
-                session.find(Account.class, id, LockModeType.PESSIMISTIC_WRITE).endSessions());
+        accountQueries.deleteProviderGrants(federated);
+        federated.forEach(id -> accountRepository.lock(id).orElseThrow().endSessions());
         databases.afterCommit(() -> federated.forEach(this::changed));
     }
 
-    static void endLinks(Session session, Sql which, long now) {
-        for (String table : List.of("invitation", "password_link")) {
-            Sql.of("UPDATE " + table + " SET used_at = ? WHERE (?) AND used_at = 0", now, which)
-                    .execute(session);
-        }
-    }
-
     /** Closes an account, and deletes the personal data and the secrets that belong to it. */
-    void erase(Session session, Account account) {
-        Sql.of(
-                        "DELETE FROM invitation WHERE organisation_id = ? AND login = ?",
-                        account.organisationId(),
-                        account.login())
-                .execute(session);
+    void erase(Account account) {
+        invitationRepository.deleteOfLogin(account.organisationId(), account.login());
         account.close(clock.millis());
         for (String table : List.of("factor", "kept_session", "mailbox", "password_link", "provider_grant")) {
-            Sql.of("DELETE FROM " + table + " WHERE account_id = ?", account.id())
-                    .execute(session);
+            invitationRepository.deleteRowsOfAccount(table, account.id());
         }
         // the row of a revoked key keeps its passport grants ended, which otherwise outlive the organisation
-        Sql.of("DELETE FROM api_key WHERE account_id = ? AND revoked_at = 0", account.id())
-                .execute(session);
-        Sql.of("UPDATE api_key SET label = '' WHERE account_id = ?", account.id())
-                .execute(session);
+        apiKeyRepository.deleteUnrevoked(account.id());
+        invitationRepository.eraseKeyLabels(account.id());
     }
 
     /** Drops the cached permissions of a changed account. Other web nodes notice the change within two seconds. */
@@ -212,25 +209,26 @@ public class Accounts {
 
     /** Whether the account signs in at its organisation's identity provider. */
     public boolean isFederated(String accountId) {
-        return databases.control(
-                session -> session.find(Account.class, accountId).federated());
+        return databases.inControlTransaction(
+                () -> accountRepository.find(accountId).orElseThrow().federated());
     }
 
     /** The sign-in name of an account. */
     public String login(String accountId) {
-        return databases.control(
-                session -> session.find(Account.class, accountId).login());
+        return databases.inControlTransaction(
+                () -> accountRepository.find(accountId).orElseThrow().login());
     }
 
     /** The account with this sign-in name, as after signing in; for start-up work in a user's name. */
     public Optional<SignedIn> byLogin(String login) {
-        return databases.control(session -> byLogin(session, login).map(account -> describe(session, account)));
+        return databases.inControlTransaction(
+                () -> accountRepository.findByLogin(login).map(account -> accountQueries.describe(account)));
     }
 
     /** The account with this id, as after signing in; for work that continues after its user has signed out. */
     public Optional<SignedIn> byId(String accountId) {
-        return databases.control(session ->
-                Optional.ofNullable(session.find(Account.class, accountId)).map(account -> describe(session, account)));
+        return databases.inControlTransaction(
+                () -> accountRepository.find(accountId).map(account -> accountQueries.describe(account)));
     }
 
     /** The ids of an organisation's enabled accounts with one of these roles, for notifications. */
@@ -244,28 +242,17 @@ public class Accounts {
     }
 
     private List<String> enabled(OrganisationId organisation, Predicate<Account> wanted) {
-        return databases.control(session -> Team.all(session, organisation)).stream()
+        return databases.inControlTransaction(() -> accountRepository.ofOrganisation(organisation)).stream()
                 .filter(account -> !account.disabled() && wanted.test(account))
                 .map(Account::id)
                 .toList();
     }
 
-    static Optional<Account> byLogin(Session session, String login) {
-        return session.createQuery("from Account a where a.login = :login", Account.class)
-                .setParameter("login", login)
-                .uniqueResultOptional();
-    }
-
-    static SignedIn describe(Session session, Account account) {
-        return account.signedIn(
-                session.find(Organisation.class, account.organisationId()).name());
-    }
-
     /** Gives the administrators of a partner that has become a brand the brand's roles beside their own; repeatable. */
     public void makeBrandAdministrators(OrganisationId organisation) {
         databases
-                .control(session -> {
-                    List<Account> leaders = Team.all(session, organisation).stream()
+                .inControlTransaction(() -> {
+                    List<Account> leaders = accountRepository.ofOrganisation(organisation).stream()
                             .filter(account ->
                                     account.leads() && !account.roles().contains(Role.BRAND_ADMIN))
                             .toList();

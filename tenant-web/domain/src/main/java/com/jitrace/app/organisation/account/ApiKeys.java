@@ -4,7 +4,6 @@ import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Ids;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ControlTerm;
 import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
-import org.hibernate.Session;
 
 /** Stores API keys. The calling use case has checked the permission. */
 @ApplicationScoped
@@ -30,46 +28,58 @@ public class ApiKeys {
     private final Clock clock;
     private final RandomGenerator random;
     private final Ids ids;
+    private final AccountQueries accountQueries;
+    private final AccountRepository accountRepository;
+    private final ApiKeyRepository apiKeyRepository;
 
     @Inject
-    ApiKeys(Databases databases, Clock clock, RandomGenerator random, Ids ids) {
+    ApiKeys(
+            Databases databases,
+            Clock clock,
+            RandomGenerator random,
+            Ids ids,
+            AccountQueries accountQueries,
+            AccountRepository accountRepository,
+            ApiKeyRepository apiKeyRepository) {
         this.databases = databases;
         this.clock = clock;
         this.random = random;
         this.ids = ids;
+        this.accountQueries = accountQueries;
+        this.accountRepository = accountRepository;
+        this.apiKeyRepository = apiKeyRepository;
     }
 
     /** Creates an API key with all permissions of an account, for the start of an installation. The key cannot be shown again. */
     public String issue(String login, String label, Duration validFor) {
-        return databases.control(session -> {
-            Account account = Accounts.byLogin(session, login)
+        return databases.inControlTransaction(() -> {
+            Account account = accountRepository
+                    .findByLogin(login)
                     .orElseThrow(() -> new IllegalArgumentException("there is no account " + login));
-            return add(session, account.id(), new KeyRequest(label, Set.of(Scope.ALL), validFor));
+            return add(account.id(), new KeyRequest(label, Set.of(Scope.ALL), validFor));
         });
     }
 
-    String add(Session session, String accountId, KeyRequest wish) {
+    String add(String accountId, KeyRequest wish) {
         String key = "jtk_" + Secrets.random(random);
         String id = ids.next();
-        session.persist(new ApiKey(Secrets.sha256(key), id, accountId, wish, clock.millis()));
+        apiKeyRepository.insert(new ApiKey(Secrets.sha256(key), id, accountId, wish, clock.millis()));
         return key;
     }
 
     /** Returns the secret of the successor; the key itself works for {@code overlap} at most. */
-    String replace(Session session, ApiKey key, Duration overlap) {
-        String secret = add(session, key.accountId(), key.replace(clock.millis(), overlap));
-        key.succeededBy(session.find(ApiKey.class, Secrets.sha256(secret)));
+    String replace(ApiKey key, Duration overlap) {
+        String secret = add(key.accountId(), key.replace(clock.millis(), overlap));
+        key.succeededBy(apiKeyRepository.find(Secrets.sha256(secret)).orElse(null));
         return secret;
     }
 
     /** Also ends the links and the support access that were given with it, unless a successor has taken them over. */
-    void revoke(Session session, ApiKey key) {
+    void revoke(ApiKey key) {
         key.revoke(clock.millis());
         if (!key.replaced()) {
-            Accounts.endLinks(
-                    session, Sql.of("created_by = ? AND key_line = ?", key.accountId(), key.keyLine()), clock.millis());
-            Sql.of("DELETE FROM support_grant WHERE account_id = ? AND key_line = ?", key.accountId(), key.keyLine())
-                    .execute(session);
+            accountQueries.endLinksOfKey(key.accountId(), key.keyLine(), clock.millis());
+            accountQueries.deleteSupportGrantsOfKey(key.accountId(), key.keyLine());
         }
     }
 
@@ -86,13 +96,6 @@ public class ApiKeys {
                     .toList());
         }
         return found.subList(1, found.size());
-    }
-
-    static void revokeAll(Session session, String accountId, long now) {
-        session.createQuery("from ApiKey k where k.accountId = :account and k.revokedAt = 0", ApiKey.class)
-                .setParameter("account", accountId)
-                .list()
-                .forEach(key -> key.revoke(now));
     }
 
     boolean isSuspended(ApiKey key) {

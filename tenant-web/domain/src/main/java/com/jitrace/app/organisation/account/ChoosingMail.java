@@ -4,6 +4,7 @@ import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.mail.Letter;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.QueuedMail;
+import com.jitrace.app.organisation.mail.QueuedMailRepository;
 import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -37,18 +38,36 @@ public class ChoosingMail {
     private final MailQueue mail;
     private final SecurityLog log;
     private final CurrentUser user;
+    private final AccountRepository accountRepository;
+    private final MailboxRepository mailboxRepository;
+    private final PasswordLinkRepository passwordLinkRepository;
+    private final QueuedMailRepository queuedMailRepository;
 
     @Inject
-    ChoosingMail(Databases databases, Accounts accounts, MailQueue mail, SecurityLog log, CurrentUser user) {
+    ChoosingMail(
+            Databases databases,
+            Accounts accounts,
+            MailQueue mail,
+            SecurityLog log,
+            CurrentUser user,
+            AccountRepository accountRepository,
+            MailboxRepository mailboxRepository,
+            PasswordLinkRepository passwordLinkRepository,
+            QueuedMailRepository queuedMailRepository) {
         this.databases = databases;
         this.accounts = accounts;
         this.mail = mail;
         this.log = log;
         this.user = user;
+        this.accountRepository = accountRepository;
+        this.mailboxRepository = mailboxRepository;
+        this.passwordLinkRepository = passwordLinkRepository;
+        this.queuedMailRepository = queuedMailRepository;
     }
 
     public Mailbox own() {
-        return databases.control(session -> Mailbox.of(session, user.required().accountId()));
+        return databases.inControlTransaction(
+                () -> mailboxRepository.findOrNew(user.required().accountId()));
     }
 
     /** Sends a link to a new address; returns the key of a text when it is refused. It takes the password, because the address can replace it. */
@@ -57,15 +76,13 @@ public class ChoosingMail {
         SignedIn who = user.required();
         String token = Secrets.random(random);
         return accounts.refusePassword(who, password)
-                .or(() -> databases.control(session -> {
-                    Optional<String> refusal = mail.refusal(session, to, "address");
+                .or(() -> databases.inControlTransaction(() -> {
+                    Optional<String> refusal = mail.refusal(to, "address");
                     if (refusal.isEmpty()) {
-                        Mailbox.stored(session, who.accountId())
+                        mailboxRepository
+                                .findOrInsert(who.accountId())
                                 .want(to, token, clock.millis() + LINK_VALID.toMillis());
-                        mail.add(
-                                session,
-                                who.organisationId(),
-                                Letter.of(to, "address", "/console/mail.xhtml?code=" + token));
+                        mail.add(who.organisationId(), Letter.of(to, "address", "/console/mail.xhtml?code=" + token));
                     }
                     return refusal;
                 }));
@@ -85,12 +102,12 @@ public class ChoosingMail {
     /** The address that ends is told, and the links for a new password that it got end too. */
     private void replace(Consumer<Mailbox> change) {
         SignedIn who = user.required();
-        databases.control(session -> {
-            Mailbox box = Mailbox.stored(session, who.accountId());
+        databases.inControlTransaction(() -> {
+            Mailbox box = mailboxRepository.findOrInsert(who.accountId());
             box.recipient()
-                    .ifPresent(old -> mail.add(
-                            session, who.organisationId(), Letter.of(old, "address-ended", "/console/mail.xhtml")));
-            PasswordLinks.endAll(session, who.accountId(), clock.millis());
+                    .ifPresent(old ->
+                            mail.add(who.organisationId(), Letter.of(old, "address-ended", "/console/mail.xhtml")));
+            passwordLinkRepository.endAll(who.accountId(), clock.millis());
             change.accept(box);
             return true;
         });
@@ -98,8 +115,8 @@ public class ChoosingMail {
     }
 
     public void choose(Map<Mailbox.Topic, Mailbox.Pace> paces, Language language) {
-        databases.control(session -> {
-            Mailbox.stored(session, user.required().accountId()).choose(paces, language);
+        databases.inControlTransaction(() -> {
+            mailboxRepository.findOrInsert(user.required().accountId()).choose(paces, language);
             return true;
         });
     }
@@ -108,11 +125,11 @@ public class ChoosingMail {
     public List<QueuedMail> undelivered() {
         SignedIn who = user.required();
         Mailbox own = own();
-        return databases.control(session -> {
-            boolean leads = session.find(Account.class, who.accountId()).leads();
-            return mail
+        return databases.inControlTransaction(() -> {
+            boolean leads =
+                    accountRepository.find(who.accountId()).orElseThrow().leads();
+            return queuedMailRepository
                     .undelivered(
-                            session,
                             who.has(Role.OPERATOR)
                                     ? List.of(who.organisationId(), MailQueue.APPLICANTS)
                                     : List.of(who.organisationId()))

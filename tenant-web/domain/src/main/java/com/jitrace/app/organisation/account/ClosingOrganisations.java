@@ -20,39 +20,50 @@ public class ClosingOrganisations {
     private final Accounts accounts;
     private final SecurityLog log;
     private final Clock clock;
+    private final Session session;
+    private final AccountQueries accountQueries;
+    private final AccountRepository accountRepository;
 
     @Inject
-    ClosingOrganisations(Databases databases, Accounts accounts, SecurityLog log, Clock clock) {
+    ClosingOrganisations(
+            Databases databases,
+            Accounts accounts,
+            SecurityLog log,
+            Clock clock,
+            Session session,
+            AccountQueries accountQueries,
+            AccountRepository accountRepository) {
         this.databases = databases;
         this.accounts = accounts;
         this.log = log;
         this.clock = clock;
+        this.session = session;
+        this.accountQueries = accountQueries;
+        this.accountRepository = accountRepository;
     }
 
     public void round() {
         Sql due = Sql.of("SELECT id FROM organisation WHERE ended = 0 AND ends_at BETWEEN 1 AND ?", clock.millis());
-        for (String id : databases.control(due::texts)) {
-            databases.control(session -> {
+        for (String id : databases.inControlTransaction(() -> due.texts(session))) {
+            databases.inControlTransaction(() -> {
                 // another web node, or an administrator who withdraws the end, may be faster
                 if (!Sql.of("? AND id = ? FOR UPDATE", due, id).texts(session).isEmpty()) {
-                    close(session, new OrganisationId(id));
+                    close(new OrganisationId(id));
                 }
                 return true;
             });
         }
     }
 
-    private void close(Session session, OrganisationId organisation) {
-        List<Account> team = Team.all(session, organisation);
-        team.forEach(account -> accounts.erase(session, account));
+    private void close(OrganisationId organisation) {
+        List<Account> team = accountRepository.ofOrganisation(organisation);
+        team.forEach(account -> accounts.erase(account));
         List<String> ids = team.stream().map(Account::id).toList();
-        Accounts.endLinks(session, Sql.of("created_by IN (?)", ids), clock.millis());
+        accountQueries.endLinksMadeBy(ids, clock.millis());
         for (String table : TABLES_OF_ORGANISATIONS) {
-            Sql.of("DELETE FROM " + table + " WHERE organisation_id = ?", organisation.value())
-                    .execute(session);
+            accountQueries.deleteRowsOf(table, organisation);
         }
-        Sql.of("UPDATE organisation SET ended = 1 WHERE id = ?", organisation.value())
-                .execute(session);
+        accountQueries.markEnded(organisation);
         databases.afterCommit(() -> {
             ids.forEach(accounts::changed);
             log.recordOfInstallation(organisation, SecurityEvent.Kind.ENDED, "");

@@ -3,15 +3,12 @@ package com.jitrace.app.organisation.account;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Ids;
-import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Keeps the accounts of people who sign in at their organisation's identity provider as the provider describes them. */
 @ApplicationScoped
@@ -32,14 +29,25 @@ public class FederatedAccounts {
     private final SecurityLog log;
     private final Clock clock;
     private final Ids ids;
+    private final AccountQueries accountQueries;
+    private final AccountRepository accountRepository;
 
     @Inject
-    FederatedAccounts(Databases databases, Accounts accounts, SecurityLog log, Clock clock, Ids ids) {
+    FederatedAccounts(
+            Databases databases,
+            Accounts accounts,
+            SecurityLog log,
+            Clock clock,
+            Ids ids,
+            AccountQueries accountQueries,
+            AccountRepository accountRepository) {
         this.databases = databases;
         this.accounts = accounts;
         this.log = log;
         this.clock = clock;
         this.ids = ids;
+        this.accountQueries = accountQueries;
+        this.accountRepository = accountRepository;
     }
 
     /**
@@ -49,14 +57,15 @@ public class FederatedAccounts {
      */
     public Optional<SignedIn> admit(OrganisationId organisation, Person person, String setBy, long setAt) {
         String hash = Secrets.sha256(organisation + " " + person.subject());
-        return databases.control(session -> {
-            session.find(Organisation.class, organisation.value(), LockModeType.PESSIMISTIC_WRITE);
-            Optional<Account> known = session.createQuery("from Account a where a.subjectHash = :hash", Account.class)
-                    .setParameter("hash", hash)
-                    .uniqueResultOptional();
+        return databases.inControlTransaction(() -> {
+            accountQueries.lockOrganisation(organisation.value());
+            Optional<Account> known = accountRepository.findBySubject(hash);
             if (person.roles().isEmpty()
                     || known.map(Account::disabled)
-                            .orElseGet(() -> Team.all(session, organisation).size() >= Team.PEOPLE_MAX)) {
+                            .orElseGet(() -> accountRepository
+                                            .ofOrganisation(organisation)
+                                            .size()
+                                    >= Team.PEOPLE_MAX)) {
                 return Optional.empty();
             }
             // no invited name has a #
@@ -72,25 +81,25 @@ public class FederatedAccounts {
             if (known.isEmpty() || !account.roles().equals(person.roles())) {
                 account.sponsoredBy(setBy, setAt);
                 account.takeRoles(person.roles());
-                session.persist(account);
+                accountRepository.insert(account);
                 if (known.isPresent()) {
-                    accounts.endWhatOutlasts(session, account, false);
+                    accounts.endWhatOutlasts(account, false);
                 }
-                changed(session, account, known.isEmpty() ? SecurityEvent.Kind.JOINED : SecurityEvent.Kind.ROLES);
+                changed(account, known.isEmpty() ? SecurityEvent.Kind.JOINED : SecurityEvent.Kind.ROLES);
             }
-            return Optional.of(Accounts.describe(session, account));
+            return Optional.of(accountQueries.describe(account));
         });
     }
 
     /** Ends the account's sessions, in the caller's transaction on the control database. */
-    public void endSessions(Session session, String accountId) {
-        Account account = session.find(Account.class, accountId, LockModeType.PESSIMISTIC_WRITE);
+    public void endSessions(String accountId) {
+        Account account = accountRepository.lock(accountId).orElseThrow();
         account.endSessions();
-        changed(session, account, SecurityEvent.Kind.ACCESS_ENDED);
+        changed(account, SecurityEvent.Kind.ACCESS_ENDED);
     }
 
-    private void changed(Session session, Account account, SecurityEvent.Kind kind) {
-        SignedIn who = Accounts.describe(session, account);
+    private void changed(Account account, SecurityEvent.Kind kind) {
+        SignedIn who = accountQueries.describe(account);
         databases.afterCommit(() -> {
             accounts.changed(account.id());
             log.record(who, kind, account.login() + " " + Account.written(who.roles()));

@@ -3,7 +3,6 @@ package com.jitrace.app.organisation.account;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -12,9 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /**
  * Creates links with which users who lost their password can choose a new one. An administrator creates them for users of their organisation, an
@@ -48,15 +46,25 @@ public class HelpingWithPasswords {
     private final PasswordLinks links;
     private final SecurityLog log;
     private final CurrentUser user;
+    private final AccountRepository accountRepository;
+    private final PasswordLinkRepository passwordLinkRepository;
 
     @Inject
     HelpingWithPasswords(
-            Databases databases, Sponsors sponsors, PasswordLinks links, SecurityLog log, CurrentUser user) {
+            Databases databases,
+            Sponsors sponsors,
+            PasswordLinks links,
+            SecurityLog log,
+            CurrentUser user,
+            AccountRepository accountRepository,
+            PasswordLinkRepository passwordLinkRepository) {
         this.databases = databases;
         this.sponsors = sponsors;
         this.links = links;
         this.log = log;
         this.user = user;
+        this.accountRepository = accountRepository;
+        this.passwordLinkRepository = passwordLinkRepository;
     }
 
     /** Creates a link for a user of the caller's organisation. */
@@ -68,15 +76,16 @@ public class HelpingWithPasswords {
         SignedIn admin = user.required();
         return help(
                 admin.organisation(),
-                session -> Optional.ofNullable(session.find(Account.class, accountId))
+                () -> accountRepository
+                        .find(accountId)
                         .filter(account -> account.organisationId().equals(admin.organisationId())));
     }
 
     /** Creates a link for the only administrator of an organisation. */
     @Allowed(Role.OPERATOR)
     public Help helpLastAdministrator(OrganisationId organisation) {
-        return help(organisation, session -> {
-            List<Account> leaders = leaders(session, Optional.of(organisation));
+        return help(organisation, () -> {
+            List<Account> leaders = accountRepository.leaders(Optional.of(organisation));
             return leaders.size() == 1 ? Optional.of(leaders.get(0)) : Optional.empty();
         });
     }
@@ -85,7 +94,7 @@ public class HelpingWithPasswords {
     @Allowed(Role.OPERATOR)
     public Map<String, String> lastAdministrators() {
         Map<String, String> alone = new TreeMap<>();
-        databases.control(session -> leaders(session, Optional.empty())).stream()
+        databases.inControlTransaction(() -> accountRepository.leaders(Optional.empty())).stream()
                 .collect(Collectors.groupingBy(Account::organisationId))
                 .forEach((organisation, leaders) -> {
                     if (leaders.size() == 1) {
@@ -95,14 +104,14 @@ public class HelpingWithPasswords {
         return alone;
     }
 
-    private Help help(OrganisationId organisation, Function<Session, Optional<Account>> whom) {
+    private Help help(OrganisationId organisation, Supplier<Optional<Account>> whom) {
         Caller.requireRecentFactor();
         SignedIn helper = user.required();
-        Help help = databases.control(session -> whom.apply(session)
+        Help help = databases.inControlTransaction(() -> whom.get()
                 .<Help>map(account -> refusal(account.id(), account.roles(), account.disabled(), helper)
                         .or(() -> account.federated() ? Optional.of("provider.decides") : Optional.empty())
                         .<Help>map(NoLink::new)
-                        .orElseGet(() -> make(session, account, helper)))
+                        .orElseGet(() -> make(account, helper)))
                 .orElseGet(() -> new NoLink("team.unknown")));
         if (help instanceof Link link) {
             log.record(organisation, helper, SecurityEvent.Kind.PASSWORD_LINK, link.login());
@@ -110,12 +119,12 @@ public class HelpingWithPasswords {
         return help;
     }
 
-    private Link make(Session session, Account account, SignedIn helper) {
-        String token = links.make(session, account, helper.accountId());
-        boolean pending = !account.organisationId().equals(helper.organisationId())
-                && sponsors.hasSecondOperator(session, helper);
+    private Link make(Account account, SignedIn helper) {
+        String token = links.make(account, helper.accountId());
+        boolean pending =
+                !account.organisationId().equals(helper.organisationId()) && sponsors.hasSecondOperator(helper);
         if (pending) {
-            session.find(PasswordLink.class, Secrets.sha256(token)).requireConfirmation();
+            passwordLinkRepository.find(Secrets.sha256(token)).orElseThrow().requireConfirmation();
         }
         return new Link(account.login(), token, pending);
     }
@@ -123,19 +132,10 @@ public class HelpingWithPasswords {
     /** The links that the signed-in operator can confirm. */
     @Allowed(Role.OPERATOR)
     public List<PendingLink> toConfirm() {
-        return databases.control(session -> links.unconfirmed(session).stream()
-                .filter(link -> !sponsors.mayBeOnePerson(session, user.required(), link.createdBy()))
-                .map(link -> describe(session, link))
+        return databases.inControlTransaction(() -> links.unconfirmed().stream()
+                .filter(link -> !sponsors.mayBeOnePerson(user.required(), link.createdBy()))
+                .map(link -> accountRepository.describe(link))
                 .toList());
-    }
-
-    private static PendingLink describe(Session session, PasswordLink link) {
-        Account account = session.find(Account.class, link.accountId());
-        return new PendingLink(
-                account.organisationId(),
-                Accounts.describe(session, account).organisationName(),
-                account.login(),
-                session.find(Account.class, link.createdBy()).displayName());
     }
 
     /** Lets another operator's link for this organisation work. Returns the key of a text when it is refused. */
@@ -143,16 +143,16 @@ public class HelpingWithPasswords {
     public Optional<String> confirm(String organisationId) {
         Caller.requireRecentFactor();
         SignedIn second = user.required();
-        return databases.control(session -> {
-            Optional<PasswordLink> link = links.unconfirmed(session).stream()
-                    .filter(one -> describe(session, one).organisationId().equals(organisationId))
+        return databases.inControlTransaction(() -> {
+            Optional<PasswordLink> link = links.unconfirmed().stream()
+                    .filter(one ->
+                            accountRepository.describe(one).organisationId().equals(organisationId))
                     .findFirst();
-            if (link.isEmpty()
-                    || sponsors.mayBeOnePerson(session, second, link.get().createdBy())) {
+            if (link.isEmpty() || sponsors.mayBeOnePerson(second, link.get().createdBy())) {
                 return Optional.of(link.isEmpty() ? "password.link-none" : "password.link-same");
             }
             link.get().confirm();
-            String login = describe(session, link.get()).login();
+            String login = accountRepository.describe(link.get()).login();
             databases.afterCommit(() -> log.record(
                     new OrganisationId(organisationId), second, SecurityEvent.Kind.PASSWORD_LINK_CONFIRMED, login));
             return Optional.empty();
@@ -160,8 +160,10 @@ public class HelpingWithPasswords {
     }
 
     private boolean leads() {
-        return databases.control(session ->
-                session.find(Account.class, user.required().accountId()).leads());
+        return databases.inControlTransaction(() -> accountRepository
+                .find(user.required().accountId())
+                .orElseThrow()
+                .leads());
     }
 
     /** The ids of the colleagues for whom the signed-in user could create a link now. */
@@ -171,7 +173,7 @@ public class HelpingWithPasswords {
             return Set.of();
         }
         SignedIn admin = user.required();
-        return databases.control(session -> Team.all(session, admin.organisation())).stream()
+        return databases.inControlTransaction(() -> accountRepository.ofOrganisation(admin.organisation())).stream()
                 .filter(one -> !one.federated()
                         && refusal(one.id(), one.roles(), one.disabled(), admin).isEmpty())
                 .map(Account::id)
@@ -187,21 +189,5 @@ public class HelpingWithPasswords {
             return Optional.of("password.link-operator");
         }
         return disabled ? Optional.of("password.link-disabled") : Optional.empty();
-    }
-
-    /** Enabled administrators, of one organisation or of all except the operators' own. */
-    private static List<Account> leaders(Session session, Optional<OrganisationId> organisation) {
-        return session
-                .createQuery(
-                        "select a from Account a join Organisation o on o.id = a.organisationId where a.disabledAt = 0"
-                                + " and o.kind <> :operators and o.id like :organisation",
-                        Account.class)
-                .setParameter("operators", Organisation.Kind.OPERATOR)
-                .setParameter(
-                        "organisation", organisation.map(OrganisationId::value).orElse("%"))
-                .list()
-                .stream()
-                .filter(Account::leads)
-                .toList();
     }
 }

@@ -7,9 +7,8 @@ import com.jitrace.app.organisation.mail.Letter;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationRepository;
 import com.jitrace.app.organisation.upkeep.ControlTerm;
 import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,8 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import org.hibernate.LockMode;
-import org.hibernate.Session;
 
 /** Manages links that open an account. They are random, stored only as a hash, and work once and for seven days. */
 @ApplicationScoped
@@ -52,16 +49,35 @@ public class Invitations {
     private final Clock clock;
     private final RandomGenerator random;
     private final SecurityLog log;
+    private final AccountQueries accountQueries;
+    private final AccountRepository accountRepository;
+    private final InvitationRepository invitationRepository;
+    private final MailboxRepository mailboxRepository;
+    private final OrganisationRepository organisationRepository;
 
     @Inject
     private MailQueue mail;
 
     @Inject
-    Invitations(Databases databases, Clock clock, RandomGenerator random, SecurityLog log) {
+    Invitations(
+            Databases databases,
+            Clock clock,
+            RandomGenerator random,
+            SecurityLog log,
+            AccountQueries accountQueries,
+            AccountRepository accountRepository,
+            InvitationRepository invitationRepository,
+            MailboxRepository mailboxRepository,
+            OrganisationRepository organisationRepository) {
         this.databases = databases;
         this.clock = clock;
         this.random = random;
         this.log = log;
+        this.accountQueries = accountQueries;
+        this.accountRepository = accountRepository;
+        this.invitationRepository = invitationRepository;
+        this.mailboxRepository = mailboxRepository;
+        this.organisationRepository = organisationRepository;
     }
 
     /**
@@ -78,18 +94,17 @@ public class Invitations {
     }
 
     private String invite(OrganisationId organisation, Invitee guest, String byAccount, Predicate<Invitation> ends) {
-        return databases.control(session -> add(session, organisation, guest, byAccount, ends));
+        return databases.inControlTransaction(() -> add(organisation, guest, byAccount, ends));
     }
 
     /** Sends the link and shows it to no one, so its use confirms the address. Returns the key of a text when it is refused. */
     Optional<String> send(SignedIn by, Invitee guest, Recipient to) {
-        return databases.control(session -> {
-            Optional<String> refusal = mail.refusal(session, to, "invitation");
+        return databases.inControlTransaction(() -> {
+            Optional<String> refusal = mail.refusal(to, "invitation");
             if (refusal.isEmpty()) {
-                String token = add(session, by.organisation(), guest, by.accountId(), old -> true);
-                open(session, token).orElseThrow().sentTo(to);
+                String token = add(by.organisation(), guest, by.accountId(), old -> true);
+                open(token).orElseThrow().sentTo(to);
                 mail.add(
-                        session,
                         by.organisationId(),
                         Letter.of(
                                 to,
@@ -103,43 +118,42 @@ public class Invitations {
         });
     }
 
-    private String add(
-            Session session, OrganisationId organisation, Invitee guest, String byAccount, Predicate<Invitation> ends) {
+    private String add(OrganisationId organisation, Invitee guest, String byAccount, Predicate<Invitation> ends) {
         String token = Secrets.random(random);
         long now = clock.millis();
-        unused(session, organisation, guest.login()).stream().filter(ends).forEach(old -> old.use(now));
+        invitationRepository.unused(organisation, guest.login()).stream()
+                .filter(ends)
+                .forEach(old -> old.use(now));
         String id = OrganisationId.random(random).value();
-        session.persist(new Invitation(id, Secrets.sha256(token), organisation, guest, byAccount)
+        invitationRepository.insert(new Invitation(id, Secrets.sha256(token), organisation, guest, byAccount)
                 .between(now, now + VALID.toMillis()));
         return token;
     }
 
     /** A link for an organisation's first account; empty if it has one. The calling use case has checked the permission. */
     public Optional<String> inviteFirst(OrganisationId organisation, Invitee guest, String byAccount) {
-        return databases.control(session -> Team.all(session, organisation).isEmpty()
-                ? Optional.of(add(session, organisation, guest, byAccount, old -> true))
-                : Optional.empty());
+        return databases.inControlTransaction(
+                () -> accountRepository.ofOrganisation(organisation).isEmpty()
+                        ? Optional.of(add(organisation, guest, byAccount, old -> true))
+                        : Optional.empty());
     }
 
     /** A new link for the first person of an organisation that has no account yet, if somebody of the caller's organisation made the old one. */
     public Optional<String> renewFirst(OrganisationId organisation, SignedIn by) {
-        return databases.control(session -> session.createQuery(
-                        "from Invitation i where i.organisationId = :organisation order by i.createdAt",
-                        Invitation.class)
-                .setParameter("organisation", organisation.value())
-                .setMaxResults(1)
-                .uniqueResultOptional()
-                .filter(first -> Team.all(session, organisation).isEmpty())
-                .filter(first -> Optional.ofNullable(session.find(Account.class, first.createdBy()))
+        return databases.inControlTransaction(() -> invitationRepository
+                .first(organisation)
+                .filter(first -> accountRepository.ofOrganisation(organisation).isEmpty())
+                .filter(first -> accountRepository
+                        .find(first.createdBy())
                         .filter(maker -> maker.organisationId().equals(by.organisationId()))
                         .isPresent())
-                .map(first -> add(session, organisation, first.guest(), by.accountId(), old -> true)));
+                .map(first -> add(organisation, first.guest(), by.accountId(), old -> true)));
     }
 
     /** Ends the open invitations for this name, except the installation's own; false when there is none. */
     boolean withdraw(OrganisationId organisation, String login) {
-        return databases.control(session -> {
-            List<Invitation> open = unused(session, organisation, login).stream()
+        return databases.inControlTransaction(() -> {
+            List<Invitation> open = invitationRepository.unused(organisation, login).stream()
                     .filter(one -> !one.createdBy().equals(BY_THE_INSTALLATION))
                     .toList();
             open.forEach(one -> one.use(clock.millis()));
@@ -150,44 +164,14 @@ public class Invitations {
     /** The invitations into an organisation that can still be used, the oldest first. */
     List<Team.Expected> pending(OrganisationId organisation) {
         long now = clock.millis();
-        return databases.control(session -> session
-                .createQuery(
-                        "from Invitation i where i.organisationId = :own and i.usedAt = 0 and i.expiresAt > :now"
-                                + " order by i.createdAt",
-                        Invitation.class)
-                .setParameter("own", organisation.value())
-                .setParameter("now", now)
-                .list()
-                .stream()
+        return databases.inControlTransaction(() -> invitationRepository.pending(organisation, now).stream()
                 .map(i -> new Team.Expected(
-                        i.guest().login(), i.guest().name(), i.guest().roles(), i.expiresAt(), maker(session, i)))
+                        i.guest().login(),
+                        i.guest().name(),
+                        i.guest().roles(),
+                        i.expiresAt(),
+                        accountRepository.maker(i)))
                 .toList());
-    }
-
-    /** The name of the person who made it; "" for the installation. */
-    static String maker(Session session, Invitation invitation) {
-        return Optional.ofNullable(session.find(Account.class, invitation.createdBy()))
-                .map(Account::displayName)
-                .orElse("");
-    }
-
-    /** The maker, with the name of the maker's organisation if that is another one. */
-    private static String inviter(Session session, Invitation invitation) {
-        return maker(session, invitation)
-                + Optional.ofNullable(session.find(Account.class, invitation.createdBy()))
-                        .map(Account::organisationId)
-                        .filter(id -> !id.equals(invitation.organisation().value()))
-                        .map(id -> ", " + session.find(Organisation.class, id).name())
-                        .orElse("");
-    }
-
-    private static List<Invitation> unused(Session session, OrganisationId organisation, String login) {
-        return session.createQuery(
-                        "from Invitation i where i.organisationId = :organisation and i.login = :login and i.usedAt = 0",
-                        Invitation.class)
-                .setParameter("organisation", organisation.value())
-                .setParameter("login", login)
-                .list();
     }
 
     /**
@@ -196,28 +180,26 @@ public class Invitations {
      */
     public boolean isFree(String login) {
         return !hasAccount(login)
-                && databases.control(session -> session
-                        .createQuery("from Invitation i where i.login = :login and i.createdBy = :by", Invitation.class)
-                        .setParameter("login", login)
-                        .setParameter("by", BY_THE_INSTALLATION)
-                        .list()
-                        .stream()
+                && databases.inControlTransaction(() -> invitationRepository.foundingInvitations(login).stream()
                         .noneMatch(first -> first.guest().roles().contains(Role.OPERATOR)));
     }
 
     public boolean hasAccount(String login) {
-        return databases.control(session -> Accounts.byLogin(session, login).isPresent());
+        return databases.inControlTransaction(
+                () -> accountRepository.findByLogin(login).isPresent());
     }
 
     /** The invitation of this link, while it is valid. */
     public Optional<Welcome> look(String token) {
-        return databases.control(session -> open(session, token)
+        return databases.inControlTransaction(() -> open(token)
                 .map(found -> new Welcome(
-                        session.find(Organisation.class, found.organisation().value())
+                        accountQueries
+                                .findOrganisation(found.organisation().value())
+                                .orElseThrow()
                                 .name(),
                         found.guest().login(),
                         found.guest().name(),
-                        inviter(session, found))));
+                        accountRepository.inviter(found))));
     }
 
     /** Opens the account with this password; the link cannot be used again. */
@@ -231,10 +213,10 @@ public class Invitations {
             return new NotJoined(fault.get());
         }
         String hash = Passwords.hash(password, random);
-        Optional<SignedIn> joined = databases.control(session -> open(session, token)
+        Optional<SignedIn> joined = databases.inControlTransaction(() -> open(token)
                 .filter(found ->
-                        Accounts.byLogin(session, found.guest().login()).isEmpty())
-                .map(found -> join(session, found, hash)));
+                        accountRepository.findByLogin(found.guest().login()).isEmpty())
+                .map(found -> join(found, hash)));
         joined.ifPresent(who -> log.record(who, SecurityEvent.Kind.JOINED, ""));
         joined.filter(who -> who.has(Role.BRAND_ADMIN))
                 .ifPresent(who -> log.record(
@@ -242,14 +224,14 @@ public class Invitations {
         return joined.isPresent() ? new Joined(seen.get().login()) : new NotJoined("join.gone");
     }
 
-    private SignedIn join(Session session, Invitation invitation, String passwordHash) {
-        session.lock(invitation, LockMode.PESSIMISTIC_WRITE);
-        session.refresh(invitation);
+    private SignedIn join(Invitation invitation, String passwordHash) {
+        invitationRepository.lock(invitation);
+        invitationRepository.refresh(invitation);
         if (!invitation.openAt(clock.millis())) {
             throw new NotAllowed("this invitation was used just now");
         }
         Invitee guest = invitation.guest();
-        unused(session, invitation.organisation(), guest.login()).forEach(one -> one.use(clock.millis()));
+        invitationRepository.unused(invitation.organisation(), guest.login()).forEach(one -> one.use(clock.millis()));
         Account account = new Account(
                         OrganisationId.random(random).value(),
                         invitation.organisation().value(),
@@ -260,21 +242,22 @@ public class Invitations {
                 .createdAt(clock.millis())
                 .asAdministrator(guest.leads());
         account.sponsoredBy(invitation.createdBy(), clock.millis());
-        session.persist(account);
-        session.flush();
+        accountRepository.insert(account);
+        invitationRepository.flush();
         invitation
                 .recipient()
-                .ifPresent(to -> Mailbox.stored(session, account.id()).confirm(to));
-        return account.signedIn(
-                session.find(Organisation.class, account.organisationId()).name());
+                .ifPresent(to -> mailboxRepository.findOrInsert(account.id()).confirm(to));
+        return account.signedIn(accountQueries
+                .findOrganisation(account.organisationId())
+                .orElseThrow()
+                .name());
     }
 
-    private Optional<Invitation> open(Session session, String token) {
-        return session.createQuery("from Invitation i where i.tokenHash = :hash", Invitation.class)
-                .setParameter("hash", Secrets.sha256(token))
-                .uniqueResultOptional()
+    private Optional<Invitation> open(String token) {
+        return invitationRepository
+                .findByToken(token)
                 .filter(found ->
-                        found.openAt(clock.millis()) && !Organisations.hasEnded(session, found.organisation()));
+                        found.openAt(clock.millis()) && !organisationRepository.hasEnded(found.organisation()));
     }
 
     /** Keeps what {@link #isFree} and {@link #renewFirst} need: the invitations of operators, and of organisations without an account. */

@@ -32,13 +32,23 @@ public class KeyHolders {
     private final QueryCache cache;
     private final Clock clock;
     private final BackgroundExecutor background;
+    private final Session session;
+    private final ApiKeyRepository apiKeyRepository;
 
     @Inject
-    KeyHolders(Databases databases, QueryCache cache, Clock clock, BackgroundExecutor background) {
+    KeyHolders(
+            Databases databases,
+            QueryCache cache,
+            Clock clock,
+            BackgroundExecutor background,
+            Session session,
+            ApiKeyRepository apiKeyRepository) {
         this.databases = databases;
         this.cache = cache;
         this.clock = clock;
         this.background = background;
+        this.session = session;
+        this.apiKeyRepository = apiKeyRepository;
     }
 
     /** The account of an API key, if the key is neither expired nor revoked and the account is not disabled. */
@@ -63,12 +73,12 @@ public class KeyHolders {
     }
 
     private Optional<String> first(Sql query) {
-        return databases.readControl(query::texts).stream().findFirst();
+        return databases.readOnlyControl(() -> query.texts(session)).stream().findFirst();
     }
 
     private Optional<KeyHolder> holderOfHash(String hash) {
         return databases
-                .readControl(session -> cache.get(session, BY_HASH, List.of(hash), () -> find(session, hash)))
+                .readOnlyControl(() -> cache.get(BY_HASH, List.of(hash), () -> apiKeyRepository.findWithHolder(hash)))
                 .filter(found ->
                         found.key().validAt(clock.millis()) && !found.account().disabled())
                 .map(found -> {
@@ -82,22 +92,10 @@ public class KeyHolders {
 
     record Found(ApiKey key, Account account, String organisationName) {}
 
-    private static Optional<Found> find(Session session, String hash) {
-        return session.createQuery(
-                        "select k, a, o.name from ApiKey k join Account a on a.id = k.accountId join Organisation o on o.id = a.organisationId where k.hash = :hash",
-                        Found.class)
-                .setParameter("hash", hash)
-                .uniqueResultOptional();
-    }
-
     private void noteUse(ApiKey key) {
         long now = clock.millis();
         if (now - key.usedAt() >= KEY_USE_NOTED_EACH.toMillis()) {
-            background.execute(() -> databases.control(
-                    session -> session.createMutationQuery("update ApiKey k set k.usedAt = :now where k.hash = :hash")
-                            .setParameter("now", now)
-                            .setParameter("hash", key.hash())
-                            .executeUpdate()));
+            background.execute(() -> databases.inControlTransaction(() -> apiKeyRepository.noteUse(now, key.hash())));
         }
     }
 }

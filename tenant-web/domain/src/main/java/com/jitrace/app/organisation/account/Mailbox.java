@@ -7,11 +7,9 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Where a person gets mail, and which; a row of the control database. An address counts once a link that was sent to it has been used. */
 @Entity
@@ -46,19 +44,8 @@ public class Mailbox {
     @SuppressWarnings("NullAway.Init")
     protected Mailbox() {}
 
-    private Mailbox(String accountId) {
+    Mailbox(String accountId) {
         this.accountId = accountId;
-    }
-
-    /** The account's mailbox, or an empty one that is not stored. */
-    public static Mailbox of(Session session, String accountId) {
-        return Objects.requireNonNullElseGet(session.find(Mailbox.class, accountId), () -> new Mailbox(accountId));
-    }
-
-    static Mailbox stored(Session session, String accountId) {
-        Mailbox box = of(session, accountId);
-        session.persist(box);
-        return box;
     }
 
     public Optional<Recipient> recipient() {

@@ -4,14 +4,12 @@ import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Lets people make, replace and revoke their API keys, and administrators see and revoke all keys of the organisation. */
 @ApplicationScoped
@@ -49,28 +47,39 @@ public class ManagingKeys {
     private final CurrentUser user;
     private final Team team;
     private final ApiKeys apiKeys;
+    private final AccountRepository accountRepository;
+    private final ApiKeyRepository apiKeyRepository;
 
     @Inject
-    ManagingKeys(Databases databases, SecurityLog log, CurrentUser user, Team team, ApiKeys apiKeys) {
+    ManagingKeys(
+            Databases databases,
+            SecurityLog log,
+            CurrentUser user,
+            Team team,
+            ApiKeys apiKeys,
+            AccountRepository accountRepository,
+            ApiKeyRepository apiKeyRepository) {
         this.databases = databases;
         this.log = log;
         this.user = user;
         this.team = team;
         this.apiKeys = apiKeys;
+        this.accountRepository = accountRepository;
+        this.apiKeyRepository = apiKeyRepository;
     }
 
     /** Returns the secret, which cannot be shown again. Empty when there are too many keys. */
     public Optional<String> create(KeyRequest wish) {
         Caller.requireRecentFactor();
         SignedIn who = user.required();
-        if (databases.control(
-                session -> session.find(Account.class, who.accountId()).federated())) {
+        if (databases.inControlTransaction(
+                () -> accountRepository.find(who.accountId()).orElseThrow().federated())) {
             throw new NotAllowed("a key would outlast the removal of this person at the identity provider");
         }
         if (own().stream().filter(Key::works).count() >= KEYS_MAX) {
             return Optional.empty();
         }
-        String key = databases.control(session -> apiKeys.add(session, who.accountId(), wish));
+        String key = databases.inControlTransaction(() -> apiKeys.add(who.accountId(), wish));
         log.record(who, SecurityEvent.Kind.KEY_CREATED, wish.label());
         return Optional.of(key);
     }
@@ -79,23 +88,24 @@ public class ManagingKeys {
     public Optional<String> rotate(String id) {
         Caller.requireRecentFactor();
         SignedIn who = user.required();
-        return databases.control(session -> locked(session, ofOwner(session), id)
+        return databases.inControlTransaction(() -> apiKeyRepository
+                .lockAmong(ofOwner(), id)
                 .filter(key -> state(key) == State.VALID)
                 .map(key -> {
                     databases.afterCommit(() -> log.record(who, SecurityEvent.Kind.KEY_ROTATED, key.label()));
-                    return apiKeys.replace(session, key, OVERLAP);
+                    return apiKeys.replace(key, OVERLAP);
                 }));
     }
 
     /** The person's keys, newest first. */
     public List<Key> own() {
-        return databases.control(session -> described(session, ofOwner(session)));
+        return databases.inControlTransaction(() -> described(ofOwner()));
     }
 
     /** The keys of all people of the organisation that have not ended; for administrators. */
     public List<Key> ofOrganisation() {
         team.leader();
-        return databases.control(session -> described(session, ofTeam(session))).stream()
+        return databases.inControlTransaction(() -> described(ofTeam())).stream()
                 .filter(Key::works)
                 .toList();
     }
@@ -111,55 +121,40 @@ public class ManagingKeys {
         return revoke(this::ofTeam, id, true);
     }
 
-    private boolean revoke(Function<Session, List<ApiKey>> among, String id, boolean withItsKeys) {
-        List<String> labels = databases.control(session -> {
-            List<ApiKey> ending = locked(session, among.apply(session), id).filter(key -> !key.revoked()).stream()
+    private boolean revoke(Supplier<List<ApiKey>> among, String id, boolean withItsKeys) {
+        List<String> labels = databases.inControlTransaction(() -> {
+            List<ApiKey> ending = apiKeyRepository.lockAmong(among.get(), id).filter(key -> !key.revoked()).stream()
                     .flatMap(key -> withItsKeys
                             ? Stream.concat(
                                     Stream.of(key),
-                                    ApiKeys.madeWith(key, of(session, List.of(key.accountId()))).stream())
+                                    ApiKeys.madeWith(key, apiKeyRepository.ofAccounts(List.of(key.accountId())))
+                                            .stream())
                             : Stream.of(key))
                     .filter(key -> !key.revoked())
                     .toList();
-            ending.forEach(key -> apiKeys.revoke(session, key));
+            ending.forEach(key -> apiKeys.revoke(key));
             return ending.stream().map(ApiKey::label).toList();
         });
         labels.forEach(label -> log.record(user.required(), SecurityEvent.Kind.KEY_REVOKED, label));
         return !labels.isEmpty();
     }
 
-    private static Optional<ApiKey> locked(Session session, List<ApiKey> among, String id) {
-        session.clear(); // the row is read again under the lock
-        return among.stream()
-                .filter(key -> key.id().equals(id))
-                .findFirst()
-                .map(key -> session.find(ApiKey.class, key.hash(), LockModeType.PESSIMISTIC_WRITE));
+    private List<ApiKey> ofOwner() {
+        return apiKeyRepository.ofAccounts(List.of(user.required().accountId()));
     }
 
-    private List<ApiKey> ofOwner(Session session) {
-        return of(session, List.of(user.required().accountId()));
-    }
-
-    private List<ApiKey> ofTeam(Session session) {
-        return of(
-                session,
-                Team.all(session, user.required().organisation()).stream()
+    private List<ApiKey> ofTeam() {
+        return apiKeyRepository.ofAccounts(
+                accountRepository.ofOrganisation(user.required().organisation()).stream()
                         .map(Account::id)
                         .toList());
     }
 
-    private static List<ApiKey> of(Session session, List<String> owners) {
-        return session.createQuery(
-                        "from ApiKey k where k.accountId in (:owners) order by k.createdAt desc", ApiKey.class)
-                .setParameterList("owners", owners)
-                .list();
-    }
-
-    private List<Key> described(Session session, List<ApiKey> keys) {
+    private List<Key> described(List<ApiKey> keys) {
         return keys.stream()
                 .map(key -> new Key(
                         key.id(),
-                        session.find(Account.class, key.accountId()).login(),
+                        accountRepository.find(key.accountId()).orElseThrow().login(),
                         key.label(),
                         key.scopes(),
                         key.expiresAt(),

@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.credential.Passwords;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -18,14 +17,22 @@ public class OwnAccount {
     private final SecurityLog log;
     private final CurrentUser user;
     private final RandomGenerator random;
+    private final AccountRepository accountRepository;
 
     @Inject
-    OwnAccount(Databases databases, Accounts accounts, SecurityLog log, CurrentUser user, RandomGenerator random) {
+    OwnAccount(
+            Databases databases,
+            Accounts accounts,
+            SecurityLog log,
+            CurrentUser user,
+            RandomGenerator random,
+            AccountRepository accountRepository) {
         this.databases = databases;
         this.accounts = accounts;
         this.log = log;
         this.user = user;
         this.random = random;
+        this.accountRepository = accountRepository;
     }
 
     /** Changes the password and ends every session of the account, including this one. Returns the key of a text when it is refused. */
@@ -46,9 +53,8 @@ public class OwnAccount {
             return fault;
         }
         String hash = Passwords.hash(wanted, random);
-        databases.control(session -> {
-            session.find(Account.class, who.accountId(), LockModeType.PESSIMISTIC_WRITE)
-                    .newPassword(hash);
+        databases.inControlTransaction(() -> {
+            accountRepository.lock(who.accountId()).orElseThrow().newPassword(hash);
             return true;
         });
         accounts.changed(who.accountId());

@@ -10,19 +10,16 @@ import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ControlTerm;
 import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.hibernate.Session;
 
 /** Manages links for users who lost their password. They are random, stored only as a hash, and work once and for a day. */
 @ApplicationScoped
@@ -48,6 +45,11 @@ public class PasswordLinks {
     private final SecurityLog log;
     private final Clock clock;
     private final RandomGenerator random;
+    private final AccountQueries accountQueries;
+    private final AccountRepository accountRepository;
+    private final ApiKeyRepository apiKeyRepository;
+    private final MailboxRepository mailboxRepository;
+    private final PasswordLinkRepository passwordLinkRepository;
 
     @Inject
     private MailQueue mail;
@@ -59,35 +61,41 @@ public class PasswordLinks {
     private FailedSignInRepository failedSignInRepository;
 
     @Inject
-    PasswordLinks(Databases databases, Accounts accounts, SecurityLog log, Clock clock, RandomGenerator random) {
+    PasswordLinks(
+            Databases databases,
+            Accounts accounts,
+            SecurityLog log,
+            Clock clock,
+            RandomGenerator random,
+            AccountQueries accountQueries,
+            AccountRepository accountRepository,
+            ApiKeyRepository apiKeyRepository,
+            MailboxRepository mailboxRepository,
+            PasswordLinkRepository passwordLinkRepository) {
         this.databases = databases;
         this.accounts = accounts;
         this.log = log;
         this.clock = clock;
         this.random = random;
+        this.accountQueries = accountQueries;
+        this.accountRepository = accountRepository;
+        this.apiKeyRepository = apiKeyRepository;
+        this.mailboxRepository = mailboxRepository;
+        this.passwordLinkRepository = passwordLinkRepository;
     }
 
     /** Creates a link for this account and returns its token, which cannot be shown again; earlier links become invalid. */
-    String make(Session session, Account account, String byAccount) {
-        endAll(session, account.id(), clock.millis());
-        return add(session, account, byAccount);
+    String make(Account account, String byAccount) {
+        passwordLinkRepository.endAll(account.id(), clock.millis());
+        return add(account, byAccount);
     }
 
     /** The links that wait for a second operator. */
-    List<PasswordLink> unconfirmed(Session session) {
-        return session
-                .createQuery(
-                        "from PasswordLink l where l.unconfirmed = 1 and l.usedAt = 0 order by l.createdAt",
-                        PasswordLink.class)
-                .list()
-                .stream()
-                .filter(link -> link.awaitsConfirmation(session.find(Account.class, link.accountId()), clock.millis()))
+    List<PasswordLink> unconfirmed() {
+        return passwordLinkRepository.unconfirmed().stream()
+                .filter(link -> link.awaitsConfirmation(
+                        accountRepository.find(link.accountId()).orElse(null), clock.millis()))
                 .toList();
-    }
-
-    static void endAll(Session session, String accountId, long now) {
-        Sql.of("UPDATE password_link SET used_at = ? WHERE account_id = ? AND used_at = 0", now, accountId)
-                .execute(session);
     }
 
     /**
@@ -95,28 +103,31 @@ public class PasswordLinks {
      * whose time must not tell whether the name exists.
      */
     public void sendTo(String login) {
-        background.execute(() -> databases.control(session -> {
-            Accounts.byLogin(session, login)
+        background.execute(() -> databases.inControlTransaction(() -> {
+            accountRepository
+                    .findByLogin(login)
                     .filter(account -> !account.disabled())
-                    .ifPresent(account -> send(session, account));
+                    .ifPresent(account -> send(account));
             return true;
         }));
     }
 
-    private void send(Session session, Account account) {
-        Mailbox.of(session, account.id())
+    private void send(Account account) {
+        mailboxRepository
+                .findOrNew(account.id())
                 .recipient()
-                .filter(to -> mail.refusal(session, to, "password").isEmpty())
+                .filter(to -> mail.refusal(to, "password").isEmpty())
                 .ifPresent(to -> {
-                    String link = "/console/password.xhtml?token=" + add(session, account, account.id());
-                    mail.add(session, account.organisationId(), Letter.of(to, "password", link, account.login()));
+                    String link = "/console/password.xhtml?token=" + add(account, account.id());
+                    mail.add(account.organisationId(), Letter.of(to, "password", link, account.login()));
                 });
     }
 
-    private String add(Session session, Account account, String byAccount) {
+    private String add(Account account, String byAccount) {
         long now = clock.millis();
         String token = Secrets.random(random);
-        session.persist(new PasswordLink(Secrets.sha256(token), account, byAccount, now, now + VALID.toMillis()));
+        passwordLinkRepository.insert(
+                new PasswordLink(Secrets.sha256(token), account, byAccount, now, now + VALID.toMillis()));
         return token;
     }
 
@@ -126,10 +137,10 @@ public class PasswordLinks {
      */
     public Optional<String> makeForOperator(String login) {
         Optional<Account> operator = databases
-                .control(session -> Accounts.byLogin(session, login))
+                .inControlTransaction(() -> accountRepository.findByLogin(login))
                 .filter(account -> account.roles().contains(Role.OPERATOR) && !account.disabled());
         Optional<String> token =
-                operator.map(account -> databases.control(session -> make(session, account, SecurityLog.INSTALLATION)));
+                operator.map(account -> databases.inControlTransaction(() -> make(account, SecurityLog.INSTALLATION)));
         operator.ifPresent(account -> log.recordOfInstallation(
                 new OrganisationId(account.organisationId()), SecurityEvent.Kind.PASSWORD_LINK, login));
         return token;
@@ -137,7 +148,7 @@ public class PasswordLinks {
 
     /** The sign-in name for this link, while it is valid. */
     public Optional<String> login(String token) {
-        return databases.control(session -> open(session, token).map(Account::login));
+        return databases.inControlTransaction(() -> open(token).map(Account::login));
     }
 
     /** Sets the password; the link cannot be used again. */
@@ -149,14 +160,15 @@ public class PasswordLinks {
         }
         String hash = Passwords.hash(password, random);
         Optional<SignedIn> who =
-                databases.control(session -> open(session, token).map(account -> {
-                    PasswordLink link = session.find(PasswordLink.class, Secrets.sha256(token));
+                databases.inControlTransaction(() -> open(token).map(account -> {
+                    PasswordLink link =
+                            passwordLinkRepository.find(Secrets.sha256(token)).orElseThrow();
                     link.use(clock.millis());
                     if (!link.createdBy().equals(account.id())) {
-                        handOver(session, account, link.createdBy());
+                        handOver(account, link.createdBy());
                     }
                     account.newPassword(hash);
-                    return Accounts.describe(session, account);
+                    return accountQueries.describe(account);
                 }));
         who.ifPresent(person -> {
             accounts.changed(person.accountId());
@@ -168,25 +180,24 @@ public class PasswordLinks {
     }
 
     /** A helper's link also takes an account back from an intruder, so its other ways to sign in, its API keys and the access that it has given end. */
-    private void handOver(Session session, Account account, String helper) {
-        Sponsors.noteReset(session, account, helper, clock.millis());
-        Mailbox box = Mailbox.of(session, account.id());
+    private void handOver(Account account, String helper) {
+        accountRepository.noteReset(account, helper, clock.millis());
+        Mailbox box = mailboxRepository.findOrNew(account.id());
         box.recipient()
                 .ifPresent(to -> mail.add(
-                        session,
-                        account.organisationId(),
-                        Letter.of(to, "helped", "/console/account.xhtml", account.login())));
+                        account.organisationId(), Letter.of(to, "helped", "/console/account.xhtml", account.login())));
         box.clear();
-        Sql.of("DELETE FROM factor WHERE account_id = ?", account.id()).execute(session);
-        ApiKeys.revokeAll(session, account.id(), clock.millis());
-        accounts.endGrantsOf(session, account);
+        accountQueries.deleteFactors(account.id());
+        apiKeyRepository.revokeAll(account.id(), clock.millis());
+        accounts.endGrantsOf(account);
     }
 
     /** The account for a valid link. It is locked, so that of two simultaneous uses only one succeeds. */
-    private Optional<Account> open(Session session, String token) {
-        return Optional.ofNullable(session.find(PasswordLink.class, Secrets.sha256(token)))
-                .flatMap(link -> Optional.ofNullable(
-                                session.find(Account.class, link.accountId(), LockModeType.PESSIMISTIC_WRITE))
+    private Optional<Account> open(String token) {
+        return passwordLinkRepository
+                .find(Secrets.sha256(token))
+                .flatMap(link -> accountRepository
+                        .lock(link.accountId())
                         .filter(account -> link.opens(account, clock.millis())));
     }
 

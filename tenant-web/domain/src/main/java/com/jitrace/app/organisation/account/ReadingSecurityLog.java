@@ -2,10 +2,8 @@ package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -27,12 +25,15 @@ public class ReadingSecurityLog {
     private final Databases databases;
     private final SecurityLog log;
     private final CurrentUser user;
+    private final SecurityEventRepository securityEventRepository;
 
     @Inject
-    ReadingSecurityLog(Databases databases, SecurityLog log, CurrentUser user) {
+    ReadingSecurityLog(
+            Databases databases, SecurityLog log, CurrentUser user, SecurityEventRepository securityEventRepository) {
         this.databases = databases;
         this.log = log;
         this.user = user;
+        this.securityEventRepository = securityEventRepository;
     }
 
     /**
@@ -43,17 +44,9 @@ public class ReadingSecurityLog {
      */
     public List<SecurityEvent> find(String words, String kind, long before, int rows) {
         log.writeRefusals();
-        return databases.of(user.required().organisation(), session -> {
-            Sql wanted = Sql.of("id < ? AND ?", before, matching(words, kind));
-            List<Long> ids = Sql.of(
-                            "SELECT id FROM security_event WHERE ? ORDER BY id DESC LIMIT ?",
-                            wanted,
-                            Math.min(rows, ROWS_MAX))
-                    .list(session, row -> row.getLong(1));
-            return session.createQuery(
-                            "from SecurityEvent e where e.id in (:ids) order by e.id desc", SecurityEvent.class)
-                    .setParameterList("ids", ids)
-                    .list();
+        return databases.inTransaction(user.required().organisation(), () -> {
+            List<Long> ids = securityEventRepository.idsBefore(before, words, kind, rows, ROWS_MAX);
+            return securityEventRepository.findNewestFirst(ids);
         });
     }
 
@@ -66,10 +59,7 @@ public class ReadingSecurityLog {
 
     public Check check() {
         OrganisationId own = user.required().organisation();
-        String head = databases.of(
-                own,
-                session ->
-                        Sql.of("SELECT hash FROM security_head").texts(session).getFirst());
+        String head = databases.inTransaction(own, () -> securityEventRepository.head());
         boolean reached = head.isEmpty();
         String previous = "";
         long entries = 0;
@@ -99,34 +89,15 @@ public class ReadingSecurityLog {
     }
 
     private List<SecurityEvent> after(OrganisationId own, long id) {
-        return databases.of(
-                own,
-                session -> session.createQuery(
-                                "from SecurityEvent e where e.id > :id order by e.id", SecurityEvent.class)
-                        .setParameter("id", id)
-                        .setMaxResults(ROWS_MAX)
-                        .list());
+        return databases.inTransaction(own, () -> securityEventRepository.after(id, ROWS_MAX));
     }
 
     public ListRows<SecurityEvent> page(String kind, ListQuery query) {
         log.writeRefusals();
         OrganisationId own = user.required().organisation();
-        SqlList list = new SqlList("id", Sql.of("security_event WHERE ?", matching(query.text(), kind)), "id DESC")
-                .sortable("when", "id")
-                .sortable("who", "who")
-                .sortable("what", "kind")
-                .sortable("subject", "subject")
-                .sortable("address", "address");
-        return databases
-                .of(own, session -> list.keys(session, query))
-                .load(ids -> databases.of(
-                        own,
-                        session -> session.findMultiple(
-                                SecurityEvent.class,
-                                ids.stream().map(Long::valueOf).toList())));
-    }
 
-    private static Sql matching(String words, String kind) {
-        return SqlList.containing(words, "who, subject, address").andIf(!kind.isEmpty(), "kind = ?", Sql.ascii(kind));
+        return databases
+                .inTransaction(own, () -> securityEventRepository.pageIds(query, kind))
+                .load(ids -> databases.inTransaction(own, () -> securityEventRepository.findAll(ids)));
     }
 }

@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.hibernate.Session;
 
 /** Writes the security log of each organisation into its own database; the hash of each entry covers the one before it. */
 @ApplicationScoped
@@ -50,13 +48,15 @@ public class SecurityLog {
     private final Clock clock;
 
     private final Events events;
+    private final SecurityEventRepository securityEventRepository;
 
     @Inject
-    SecurityLog(Databases databases, Clock clock, Events events) {
+    SecurityLog(Databases databases, Clock clock, Events events, SecurityEventRepository securityEventRepository) {
         this.databases = databases;
         this.clock = clock;
 
         this.events = events;
+        this.securityEventRepository = securityEventRepository;
     }
 
     /** Records what a user did, in a transaction of its own on the database of the user's organisation. */
@@ -70,13 +70,8 @@ public class SecurityLog {
     }
 
     /** The same in the caller's transaction on the organisation's database. */
-    public void record(Session session, SignedIn who, SecurityEvent.Kind kind, String subject) {
-        append(session, entry(kind, who.accountId(), who.displayName(), subject));
-    }
-
-    /** The same in the open transaction. */
     public void recordInTransaction(SignedIn who, SecurityEvent.Kind kind, String subject) {
-        record(databases.currentSession(), who, kind, subject);
+        append(entry(kind, who.accountId(), who.displayName(), subject));
     }
 
     /** The same for requests that were made in the installation's data folder. */
@@ -85,22 +80,21 @@ public class SecurityLog {
     }
 
     /** The same in the caller's transaction on the organisation's database. */
-    public void recordOfInstallation(Session session, SecurityEvent.Kind kind, String subject) {
-        append(session, entry(kind, INSTALLATION, "JiTrace", subject));
+    public void recordOfInstallation(SecurityEvent.Kind kind, String subject) {
+        append(entry(kind, INSTALLATION, "JiTrace", subject));
     }
 
     /** The same for what a partner did with the organisation's data; its people are not named. */
-    public void recordOfPartner(Session session, String partner, SecurityEvent.Kind kind, String subject) {
-        append(session, new SecurityEvent(kind, INSTALLATION, partner, subject, ""));
+    public void recordOfPartner(String partner, SecurityEvent.Kind kind, String subject) {
+        append(new SecurityEvent(kind, INSTALLATION, partner, subject, ""));
     }
 
     /** The same for what a user of the brand, or of one of its partners, did in the brand's database. */
-    public void recordAtBrand(
-            Session session, OrganisationId brand, SignedIn who, SecurityEvent.Kind kind, String subject) {
+    public void recordAtBrand(OrganisationId brand, SignedIn who, SecurityEvent.Kind kind, String subject) {
         if (who.organisation().equals(brand)) {
-            record(session, who, kind, subject);
+            recordInTransaction(who, kind, subject);
         } else {
-            recordOfPartner(session, who.organisationName(), kind, subject);
+            recordOfPartner(who.organisationName(), kind, subject);
         }
     }
 
@@ -131,20 +125,18 @@ public class SecurityLog {
     }
 
     private void write(OrganisationId organisation, SecurityEvent entry) {
-        databases.of(organisation, session -> {
-            append(session, entry);
+        databases.inTransaction(organisation, () -> {
+            append(entry);
             return true;
         });
     }
 
-    private void append(Session session, SecurityEvent entry) {
-        String previous = Sql.of("SELECT hash FROM security_head WHERE id = 1 FOR UPDATE")
-                .texts(session)
-                .getFirst();
+    private void append(SecurityEvent entry) {
+        String previous = securityEventRepository.lockHead();
         SecurityEvent row = entry.after(previous, clock.millis());
-        session.persist(row);
-        Sql.of("UPDATE security_head SET hash = ? WHERE id = 1", row.hash()).execute(session);
-        events.publish(session, new EntryWritten(row.id(), row.hash()));
+        securityEventRepository.insert(row);
+        securityEventRepository.setHead(row.hash());
+        events.publish(new EntryWritten(row.id(), row.hash()));
     }
 
     /** Whether the term has erased the entry's names and address, so that its hash cannot be computed again. */

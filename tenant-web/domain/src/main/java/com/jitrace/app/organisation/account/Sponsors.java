@@ -55,11 +55,15 @@ public class Sponsors {
 
     private final Databases databases;
     private final Clock clock;
+    private final Session session;
+    private final AccountRepository accountRepository;
 
     @Inject
-    Sponsors(Databases databases, Clock clock) {
+    Sponsors(Databases databases, Clock clock, Session session, AccountRepository accountRepository) {
         this.databases = databases;
         this.clock = clock;
+        this.session = session;
+        this.accountRepository = accountRepository;
     }
 
     /**
@@ -67,12 +71,11 @@ public class Sponsors {
      * these roles, because a new brand could approve nothing otherwise.
      */
     public boolean anotherMustDecide(SignedIn decider, String askerId, Set<Role> deciders) {
-        return databases.control(session -> {
-            Ties ties = ties(session, decider);
+        return databases.inControlTransaction(() -> {
+            Ties ties = ties(decider);
             return ties.connect(askerId, decider.accountId())
                     && (ties.connectByReset(askerId, decider.accountId())
                             || hasIndependent(
-                                    session,
                                     decider,
                                     ties,
                                     askerId,
@@ -83,35 +86,33 @@ public class Sponsors {
 
     /** One who was just disabled or demoted still counts, or an administrator could remove the others first. */
     public boolean isOnlyAdministrator(SignedIn who) {
-        return databases.control(session -> Team.all(session, who.organisation()).stream()
+        return databases.inControlTransaction(() -> accountRepository.ofOrganisation(who.organisation()).stream()
                 .filter(account -> account.holdsOffice() || account.wasDemotedAfter(since()))
                 .map(Account::id)
                 .toList()
                 .equals(List.of(who.accountId())));
     }
 
-    boolean mayBeOnePerson(Session session, SignedIn who, String otherId) {
-        return ties(session, who).connect(who.accountId(), otherId);
+    boolean mayBeOnePerson(SignedIn who, String otherId) {
+        return ties(who).connect(who.accountId(), otherId);
     }
 
     /** One who was just disabled or demoted still counts, or an operator could remove the others first. */
-    boolean hasSecondOperator(Session session, SignedIn operator) {
+    boolean hasSecondOperator(SignedIn operator) {
         return hasIndependent(
-                session,
                 operator,
-                ties(session, operator),
+                ties(operator),
                 operator.accountId(),
                 account -> account.holdsOffice() || account.wasDemotedAfter(since()));
     }
 
-    private boolean hasIndependent(
-            Session session, SignedIn member, Ties ties, String askerId, Predicate<Account> eligible) {
-        return Team.all(session, member.organisation()).stream()
+    private boolean hasIndependent(SignedIn member, Ties ties, String askerId, Predicate<Account> eligible) {
+        return accountRepository.ofOrganisation(member.organisation()).stream()
                 .filter(eligible)
                 .anyMatch(account -> !ties.connect(askerId, account.id()));
     }
 
-    private Ties ties(Session session, SignedIn member) {
+    private Ties ties(SignedIn member) {
         Sql team = Sql.of("SELECT t.id FROM account t WHERE t.organisation_id = ?", member.organisationId());
         Sql recent = Sql.of("sponsored_at > ? AND sponsor_id IN (?)", since(), team);
         return new Ties(Sql.of(
@@ -126,16 +127,6 @@ public class Sponsors {
 
     private long since() {
         return clock.millis() - COUNTED_FOR.toMillis();
-    }
-
-    /** Each reset has its own row, so that a second one does not hide the first. */
-    static void noteReset(Session session, Account account, String helper, long now) {
-        Sql.of(
-                        "INSERT INTO account_reset (account_id, sponsor_id, sponsored_at) VALUES (?, ?, ?)",
-                        account.id(),
-                        helper,
-                        now)
-                .execute(session);
     }
 
     @Produces

@@ -4,16 +4,13 @@ import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
-import org.hibernate.Session;
+import java.util.function.Consumer;
 
 /** Lets an organisation's administrator invite users, change their roles and disable them, within the caller's organisation. */
 @ApplicationScoped
@@ -56,36 +53,52 @@ public class Team {
     private final Invitations invitations;
     private final SecurityLog log;
     private final CurrentUser user;
+    private final AccountQueries accountQueries;
+    private final AccountRepository accountRepository;
+    private final OrganisationRepository organisationRepository;
 
     @Inject
-    Team(Databases databases, Accounts accounts, Invitations invitations, SecurityLog log, CurrentUser user) {
+    Team(
+            Databases databases,
+            Accounts accounts,
+            Invitations invitations,
+            SecurityLog log,
+            CurrentUser user,
+            AccountQueries accountQueries,
+            AccountRepository accountRepository,
+            OrganisationRepository organisationRepository) {
         this.databases = databases;
         this.accounts = accounts;
         this.invitations = invitations;
         this.log = log;
         this.user = user;
+        this.accountQueries = accountQueries;
+        this.accountRepository = accountRepository;
+        this.organisationRepository = organisationRepository;
     }
 
     /** Whether the signed-in user is an administrator. */
     public boolean mayLead() {
         String own = user.required().accountId();
-        return databases.control(session -> session.find(Account.class, own).leads());
+        return databases.inControlTransaction(
+                () -> accountRepository.find(own).orElseThrow().leads());
     }
 
     /** The roles that this organisation can give. */
     public Set<Role> roles() {
-        return databases.control(
-                session -> Organisations.worksForOthers(session, user.required().organisation())
-                        ? Roster.withPartnerRoles(kind(session, user.required()))
-                        : Roster.rolesOf(kind(session, user.required())));
+        return databases.inControlTransaction(
+                () -> organisationRepository.worksForOthers(user.required().organisation())
+                        ? Roster.withPartnerRoles(accountQueries.kindOf(user.required()))
+                        : Roster.rolesOf(accountQueries.kindOf(user.required())));
     }
 
     public List<Member> members() {
-        return databases.control(session -> all(session, user.required().organisation()).stream()
-                .filter(a -> !a.closed())
-                .map(a -> new Member(
-                        a.id(), a.login(), a.displayName(), a.roles(), a.leads(), a.disabled(), a.federated()))
-                .toList());
+        return databases.inControlTransaction(
+                () -> accountRepository.ofOrganisation(user.required().organisation()).stream()
+                        .filter(a -> !a.closed())
+                        .map(a -> new Member(
+                                a.id(), a.login(), a.displayName(), a.roles(), a.leads(), a.disabled(), a.federated()))
+                        .toList());
     }
 
     public List<Expected> expected() {
@@ -105,7 +118,7 @@ public class Team {
             return new NotDone("team.login-bad");
         }
         Optional<String> bad =
-                databases.control(session -> roster(session, admin).refuseRoles(roles));
+                databases.inControlTransaction(() -> roster(admin).refuseRoles(roles));
         if (bad.isPresent() || name.isBlank() || name.length() > SecurityEvent.TEXT_CHARACTERS_MAX) {
             return new NotDone(bad.orElse("team.name-bad"));
         }
@@ -145,7 +158,7 @@ public class Team {
                 Account.written(roles),
                 (roster, account) ->
                         account.federated() ? Optional.of("provider.decides") : roster.refuse(account.id(), roles),
-                (session, account) -> account.takeRoles(roles));
+                account -> account.takeRoles(roles));
     }
 
     public Change disable(String id) {
@@ -154,21 +167,18 @@ public class Team {
                 SecurityEvent.Kind.DISABLED,
                 "",
                 (roster, account) -> roster.refuseDisabling(account.id()),
-                (session, account) -> accounts.disable(account));
+                account -> accounts.disable(account));
     }
 
     public Change enable(String id) {
         return change(
-                id,
-                SecurityEvent.Kind.ENABLED,
-                "",
-                (roster, account) -> Optional.empty(),
-                (session, account) -> account.enable());
+                id, SecurityEvent.Kind.ENABLED, "", (roster, account) -> Optional.empty(), account -> account.enable());
     }
 
     /** Whether administrators are appointed; in a brand the role makes them. */
     public boolean appoints() {
-        return databases.control(session -> kind(session, user.required())) == Organisation.Kind.PARTNER;
+        return databases.inControlTransaction(() -> accountQueries.kindOf(user.required()))
+                == Organisation.Kind.PARTNER;
     }
 
     /** Makes a person of a partner one of its administrators, or ends that. */
@@ -180,7 +190,7 @@ public class Team {
                 (roster, account) -> account.federated()
                         ? Optional.of("provider.without")
                         : roster.refuseAppointment(account.id(), account.roles(), leads),
-                (session, account) -> account.asAdministrator(leads).endSessions());
+                account -> account.asAdministrator(leads).endSessions());
     }
 
     /** Erases the name, the sign-in name and the mail address of a disabled account, which cannot be enabled afterwards. */
@@ -197,24 +207,23 @@ public class Team {
         Optional<String> refuse(Roster roster, Account account);
     }
 
-    private Change change(
-            String id, SecurityEvent.Kind kind, String to, Check check, BiConsumer<Session, Account> act) {
+    private Change change(String id, SecurityEvent.Kind kind, String to, Check check, Consumer<Account> act) {
         SignedIn admin = leader();
         Caller.requireRecentFactor();
         StringBuilder login = new StringBuilder();
-        Optional<String> refused = databases.control(session -> {
+        Optional<String> refused = databases.inControlTransaction(() -> {
             login.setLength(0);
             // a lock on the organisation's row, so that two simultaneous changes cannot remove the last administrator
-            session.find(Organisation.class, admin.organisationId(), LockModeType.PESSIMISTIC_WRITE);
-            Optional<Account> found = Optional.ofNullable(
-                            session.find(Account.class, id, LockModeType.PESSIMISTIC_WRITE))
+            accountQueries.lockOrganisation(admin.organisationId());
+            Optional<Account> found = accountRepository
+                    .lock(id)
                     .filter(account ->
                             !account.closed() && account.organisationId().equals(admin.organisationId()));
             Optional<String> why =
-                    found.isEmpty() ? Optional.of("team.unknown") : check.refuse(roster(session, admin), found.get());
+                    found.isEmpty() ? Optional.of("team.unknown") : check.refuse(roster(admin), found.get());
             if (why.isEmpty()) {
 
-                apply(session, admin, found.orElseThrow(), act);
+                apply(admin, found.orElseThrow(), act);
                 login.append(found.orElseThrow().login());
             }
             return why;
@@ -227,11 +236,11 @@ public class Team {
         return new Done();
     }
 
-    private void apply(Session session, SignedIn admin, Account account, BiConsumer<Session, Account> act) {
+    private void apply(SignedIn admin, Account account, Consumer<Account> act) {
         boolean heldOffice = account.holdsOffice();
         boolean hadRole = account.roles().contains(Role.BRAND_ADMIN);
-        act.accept(session, account);
-        accounts.endWhatOutlasts(session, account, heldOffice);
+        act.accept(account);
+        accounts.endWhatOutlasts(account, heldOffice);
         if (!hadRole && account.roles().contains(Role.BRAND_ADMIN)) {
             databases.afterCommit(() -> log.record(admin, SecurityEvent.Kind.ADMINISTRATOR, account.login()));
         }
@@ -245,21 +254,11 @@ public class Team {
         return user.required();
     }
 
-    private static Organisation.Kind kind(Session session, SignedIn who) {
-        return session.find(Organisation.class, who.organisationId()).kind();
-    }
-
-    private static Roster roster(Session session, SignedIn who) {
+    private Roster roster(SignedIn who) {
         return new Roster(
-                kind(session, who),
-                all(session, who.organisation()).stream()
+                accountQueries.kindOf(who),
+                accountRepository.ofOrganisation(who.organisation()).stream()
                         .map(a -> new Roster.Place(a.id(), a.roles(), a.leads(), a.disabled()))
                         .toList());
-    }
-
-    static List<Account> all(Session session, OrganisationId organisation) {
-        return session.createQuery("from Account a where a.organisationId = :own order by a.login", Account.class)
-                .setParameter("own", organisation.value())
-                .list();
     }
 }

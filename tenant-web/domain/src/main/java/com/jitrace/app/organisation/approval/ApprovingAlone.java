@@ -7,14 +7,12 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Sponsors;
 import com.jitrace.app.organisation.factor.Assurances;
 import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.hibernate.Session;
 
 /** The exception to the two-person rule: a brand's only administrator approves its first labels with a fresh sign-in. */
 @ApplicationScoped
@@ -31,15 +29,22 @@ public class ApprovingAlone {
     private final Sponsors sponsors;
     private final Assurances assurances;
     private final Accounts accounts;
+    private final ApprovalRequestRepository approvalRequestRepository;
 
     @Inject
     ApprovingAlone(
-            UnitOfWork unitOfWork, TwoPersons twoPersons, Sponsors sponsors, Assurances assurances, Accounts accounts) {
+            UnitOfWork unitOfWork,
+            TwoPersons twoPersons,
+            Sponsors sponsors,
+            Assurances assurances,
+            Accounts accounts,
+            ApprovalRequestRepository approvalRequestRepository) {
         this.unitOfWork = unitOfWork;
         this.twoPersons = twoPersons;
         this.sponsors = sponsors;
         this.assurances = assurances;
         this.accounts = accounts;
+        this.approvalRequestRepository = approvalRequestRepository;
     }
 
     public boolean isAlone() {
@@ -52,15 +57,12 @@ public class ApprovingAlone {
 
     /** 0 for anybody but the only administrator. */
     public long labelsLeft() {
-        return isAlone() ? unitOfWork.inOwnDatabase(this::labelsLeft) : 0;
+        return isAlone() ? unitOfWork.inTransaction(this::labelsLeftInTransaction) : 0;
     }
 
-    private long labelsLeft(Session session) {
+    private long labelsLeftInTransaction() {
         return LABELS_MAX
-                - session
-                        .createQuery("from ApprovalRequest r where r.decidedBy = r.askedBy", ApprovalRequest.class)
-                        .list()
-                        .stream()
+                - approvalRequestRepository.approvedAlone().stream()
                         .mapToLong(request -> labels(request).orElse(0))
                         .sum();
     }
@@ -74,11 +76,11 @@ public class ApprovingAlone {
         if (!isAlone()) {
             return List.of();
         }
-        long left = unitOfWork.inOwnDatabase(this::labelsLeft);
+        long left = unitOfWork.inTransaction(this::labelsLeftInTransaction);
         return twoPersons.all().stream()
                 .filter(request -> request.isWaiting() && request.isAskedBy(unitOfWork.user()))
-                .filter(request -> !unitOfWork.inOwnDatabase(
-                        session -> twoPersons.handler(request.kind()).isWithdrawn(session, request)))
+                .filter(request -> !unitOfWork.inTransaction(
+                        () -> twoPersons.handler(request.kind()).isWithdrawn(request)))
                 .map(request -> new OwnRequest(request, labels(request).orElse(Long.MAX_VALUE) <= left))
                 .toList();
     }
@@ -95,7 +97,7 @@ public class ApprovingAlone {
         Caller.requireRecentFactor();
         return refuseSignIn(password)
                 .flatMap(ApprovingAlone::hindered)
-                .or(() -> unitOfWork.inOwnDatabase(session -> approve(session, id)));
+                .or(() -> unitOfWork.inTransaction(() -> approve(id)));
     }
 
     private Optional<String> refuseSignIn(String password) {
@@ -105,27 +107,25 @@ public class ApprovingAlone {
         return password.isEmpty() ? Optional.of("alone.sign-in") : accounts.refusePassword(unitOfWork.user(), password);
     }
 
-    private Optional<Decidable.Hindered> approve(Session session, String id) {
+    private Optional<Decidable.Hindered> approve(String id) {
         SignedIn who = unitOfWork.user();
         // all own requests are locked first, so that two at the same time cannot share what is left
-        if (!Sql.of("SELECT id FROM approval_request WHERE asked_by = ? FOR UPDATE", who.accountId())
-                .texts(session)
-                .contains(id)) {
+        if (!approvalRequestRepository.lockAskedBy(who.accountId()).contains(id)) {
             return hindered("approvals.unknown");
         }
-        ApprovalRequest request = session.find(ApprovalRequest.class, id);
+        ApprovalRequest request = approvalRequestRepository.find(id).orElseThrow();
         if (!request.isWaiting()) {
             return hindered("approvals.already", request.decidedByName());
         }
-        long left = labelsLeft(session);
+        long left = labelsLeftInTransaction();
         if (labels(request).orElse(Long.MAX_VALUE) > left) {
             return hindered("alone.too-many", left);
         }
-        return switch (twoPersons.handler(request.kind()).execute(session, who, request)) {
+        return switch (twoPersons.handler(request.kind()).execute(who, request)) {
             case Decidable.Hindered hindered -> Optional.of(hindered);
             case Decidable.Executed executed -> {
                 request.approvedAlone(who, executed.reference(), unitOfWork.now());
-                twoPersons.publish(session, request);
+                twoPersons.publish(request);
                 yield Optional.empty();
             }
         };

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.hibernate.Session;
 
 /**
  * A use case that needs two people. It makes a request with {@link TwoPersons#ask}; after another user's approval, {@link #execute} runs.
@@ -33,7 +32,7 @@ public interface Decidable {
     }
 
     /** Whether the one who asked has given it up. */
-    default boolean isWithdrawn(Session session, ApprovalRequest request) {
+    default boolean isWithdrawn(ApprovalRequest request) {
         return false;
     }
 
@@ -46,14 +45,14 @@ public interface Decidable {
      * Executes the request in the deciding user's transaction on the organisation's database. Only this database can be read, so the request must
      * contain everything else, for example the brand's party. Return {@link Hindered} before anything is written.
      */
-    Execution execute(Session session, SignedIn decider, ApprovalRequest request);
+    Execution execute(SignedIn decider, ApprovalRequest request);
 
     /** For a use case that reaches its tables through repositories. They work in the transaction of the decision. */
     interface WithRepositories extends Decidable {
         Execution execute(ApprovalRequest request);
 
         @Override
-        default Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
+        default Execution execute(SignedIn decider, ApprovalRequest request) {
             return execute(request);
         }
     }

@@ -13,11 +13,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.hibernate.Session;
 
 /**
  * The two-person rule: the user who makes a request cannot decide it, a request is decided once, and it is executed in the transaction of the
@@ -57,6 +55,7 @@ public class TwoPersons {
     private final Instance<Decidable> decidables;
     private final Events events;
     private final Sponsors sponsors;
+    private final ApprovalRequestRepository approvalRequestRepository;
 
     @Inject
     TwoPersons(
@@ -64,30 +63,27 @@ public class TwoPersons {
             Databases databases,
             @Any Instance<Decidable> decidables,
             Events events,
-            Sponsors sponsors) {
+            Sponsors sponsors,
+            ApprovalRequestRepository approvalRequestRepository) {
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.decidables = decidables;
         this.events = events;
         this.sponsors = sponsors;
+        this.approvalRequestRepository = approvalRequestRepository;
     }
 
     /** Stores a request of the signed-in user, in the caller's transaction on the organisation's database. */
-    public ApprovalRequest ask(Session session, Question question) {
+    public ApprovalRequest ask(Question question) {
         Decidable handler = handler(question.kind());
         if (handler.needsRecentFactor()) {
             Caller.requireRecentFactor();
         }
         ApprovalRequest request =
                 new ApprovalRequest(unitOfWork.newId(), unitOfWork.user(), question, unitOfWork.now());
-        session.persist(request);
-        publish(session, request);
+        approvalRequestRepository.insert(request);
+        publish(request);
         return request;
-    }
-
-    /** The same in the open transaction. */
-    public ApprovalRequest ask(Question question) {
-        return ask(databases.currentSession(), question);
     }
 
     /** Approves (and executes) or declines a request of the signed-in user's organisation. */
@@ -107,15 +103,15 @@ public class TwoPersons {
         if (hindered.isPresent()) {
             return new Hindered(hindered.get().code(), hindered.get().arguments());
         }
-        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
+        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
             // The lock comes before any other read, so that the second of two simultaneous decisions sees the first
             // one.
-            ApprovalRequest request = session.find(ApprovalRequest.class, id, LockModeType.PESSIMISTIC_WRITE);
-            return request == null ? new NotFound() : decide(session, who, request, approve);
+            ApprovalRequest request = approvalRequestRepository.lock(id).orElse(null);
+            return request == null ? new NotFound() : decide(who, request, approve);
         });
     }
 
-    private Decision decide(Session session, SignedIn who, ApprovalRequest request, boolean approve) {
+    private Decision decide(SignedIn who, ApprovalRequest request, boolean approve) {
         Decidable handler = handler(request.kind());
         if (handler.deciders().stream().noneMatch(who::has)) {
             throw new NotAllowed("your role does not decide this");
@@ -128,32 +124,30 @@ public class TwoPersons {
         }
         if (!approve) {
             request.decided(who, ApprovalRequest.State.DECLINED, "", unitOfWork.now());
-            publish(session, request);
+            publish(request);
             return new Decided(request);
         }
         if (handler.needsRecentFactor()) {
             Caller.requireRecentFactor();
         }
-        Decidable.Execution execution = handler.execute(session, who, request);
+        Decidable.Execution execution = handler.execute(who, request);
         if (execution instanceof Decidable.Hindered hindered) {
             return new Hindered(hindered.code(), hindered.arguments());
         }
         request.decided(
                 who, ApprovalRequest.State.APPROVED, ((Decidable.Executed) execution).reference(), unitOfWork.now());
-        publish(session, request);
+        publish(request);
         return new Decided(request);
     }
 
-    void publish(Session session, ApprovalRequest request) {
-        events.publish(
-                session,
-                new ApprovalChanged(
-                        request.id(),
-                        request.state(),
-                        request.kind(),
-                        request.subject(),
-                        request.askedBy(),
-                        handler(request.kind()).deciders()));
+    void publish(ApprovalRequest request) {
+        events.publish(new ApprovalChanged(
+                request.id(),
+                request.state(),
+                request.kind(),
+                request.subject(),
+                request.askedBy(),
+                handler(request.kind()).deciders()));
     }
 
     /** The requests that the signed-in user made or can decide, newest first. */
@@ -168,14 +162,7 @@ public class TwoPersons {
     })
     public List<ApprovalRequest> all() {
         SignedIn who = unitOfWork.user();
-        return unitOfWork
-                .inDatabaseOf(
-                        who.organisation(),
-                        session -> session.createQuery(
-                                        "from ApprovalRequest r order by r.askedAt desc, r.id", ApprovalRequest.class)
-                                .setMaxResults(ROWS_MAX)
-                                .list())
-                .stream()
+        return unitOfWork.inDatabaseOf(who.organisation(), () -> approvalRequestRepository.newest(ROWS_MAX)).stream()
                 .filter(request -> request.isAskedBy(who) || isForRole(request, who))
                 .toList();
     }
@@ -194,9 +181,7 @@ public class TwoPersons {
         SignedIn who = unitOfWork.user();
         return ID.matcher(id).matches()
                 ? unitOfWork
-                        .inDatabaseOf(
-                                who.organisation(),
-                                session -> Optional.ofNullable(session.find(ApprovalRequest.class, id)))
+                        .inDatabaseOf(who.organisation(), () -> approvalRequestRepository.find(id))
                         .filter(request -> request.isAskedBy(who) || isForRole(request, who))
                 : Optional.empty();
     }
@@ -212,16 +197,7 @@ public class TwoPersons {
         Role.AUDITOR
     })
     public List<ApprovalRequest> waitingFor(SignedIn who) {
-        return unitOfWork
-                .inDatabaseOf(
-                        who.organisation(),
-                        session -> session.createQuery(
-                                        "from ApprovalRequest r where r.state = :waiting order by r.askedAt, r.id",
-                                        ApprovalRequest.class)
-                                .setParameter("waiting", ApprovalRequest.State.WAITING)
-                                .setMaxResults(ROWS_MAX)
-                                .list())
-                .stream()
+        return unitOfWork.inDatabaseOf(who.organisation(), () -> approvalRequestRepository.waiting(ROWS_MAX)).stream()
                 .filter(request -> isFor(request, who))
                 .toList();
     }

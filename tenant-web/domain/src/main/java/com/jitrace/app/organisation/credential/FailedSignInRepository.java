@@ -6,6 +6,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
+import org.hibernate.Session;
 
 /**
  * Slows guessing down. Failures are counted by name and subnet, so they slow down only their own subnet, and an unknown name is treated like a
@@ -23,18 +24,20 @@ public class FailedSignInRepository {
 
     private final Databases databases;
     private final Clock clock;
+    private final Session session;
 
     @Inject
-    FailedSignInRepository(Databases databases, Clock clock) {
+    FailedSignInRepository(Databases databases, Clock clock, Session session) {
         this.databases = databases;
         this.clock = clock;
+        this.session = session;
     }
 
     /** Counts a try before it is judged, so that simultaneous ones all count. Returns 0, or the seconds to wait when no try is allowed now. */
     public long take(String name, String net) {
         String hash = Secrets.sha256(name);
         long now = clock.millis();
-        return databases.control(session -> {
+        return databases.inControlTransaction(() -> {
             // also locks the row
             Sql.of(
                             "INSERT INTO wrong_try (name_hash, net, tries, last_at) VALUES (?, ?, 0, ?) ON DUPLICATE KEY UPDATE tries = tries",
@@ -76,7 +79,7 @@ public class FailedSignInRepository {
     }
 
     private void delete(Sql which) {
-        databases.control(session -> {
+        databases.inControlTransaction(() -> {
             Sql.of("DELETE FROM wrong_try WHERE ?", which).execute(session);
             return true;
         });

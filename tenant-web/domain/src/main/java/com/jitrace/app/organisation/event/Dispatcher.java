@@ -7,7 +7,6 @@ import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -35,16 +34,27 @@ class Dispatcher implements BackgroundWork, Chore {
     private final WebNode node;
     private final Clock clock;
     private final WorkRunner runner;
+    private final Session session;
+    private final EventCursorRepository eventCursorRepository;
 
     @Inject
     Dispatcher(
-            Databases databases, DomainEventRepository domainEventRepository, Subscribers subscribers, WebNode node, Clock clock, WorkRunner runner) {
+            Databases databases,
+            DomainEventRepository domainEventRepository,
+            Subscribers subscribers,
+            WebNode node,
+            Clock clock,
+            WorkRunner runner,
+            Session session,
+            EventCursorRepository eventCursorRepository) {
         this.databases = databases;
         this.domainEventRepository = domainEventRepository;
         this.subscribers = subscribers;
         this.node = node;
         this.clock = clock;
         this.runner = runner;
+        this.session = session;
+        this.eventCursorRepository = eventCursorRepository;
     }
 
     @Override
@@ -54,7 +64,7 @@ class Dispatcher implements BackgroundWork, Chore {
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> subscribers.dueAt(session);
+        return look -> subscribers.dueAt();
     }
 
     @Override
@@ -65,12 +75,11 @@ class Dispatcher implements BackgroundWork, Chore {
     @Override
     public NextTurn takeTurn(Turn turn) {
         OrganisationId organisation = turn.organisation();
-        if (databases.read(organisation, Dispatcher::hasNewEvents)) {
+        if (databases.readOnly(organisation, domainEventRepository::hasNewEvents)) {
             domainEventRepository.numberNewEvents(organisation);
         }
         boolean more = false;
-        for (Subscriber subscriber :
-                databases.read(organisation, session -> subscribers.due(session, clock.millis()))) {
+        for (Subscriber subscriber : databases.readOnly(organisation, () -> subscribers.due(clock.millis()))) {
             Delivery delivery = new Delivery(organisation, subscriber.name());
             if (running.add(delivery)) {
                 try {
@@ -83,17 +92,11 @@ class Dispatcher implements BackgroundWork, Chore {
         return NextTurn.atOnceIf(more);
     }
 
-    private static boolean hasNewEvents(Session session) {
-        return Sql.of("SELECT EXISTS (SELECT 1 FROM domain_event WHERE number IS NULL)")
-                        .number(session)
-                == 1;
-    }
-
     /** Delivers one event even without budget, so that a slow subscriber does not starve the next. True if more are due. */
     boolean deliver(Turn turn, Subscriber subscriber) {
         OrganisationId organisation = turn.organisation();
-        List<Subscription.Due> next = databases.of(
-                organisation, session -> subscription(session, subscriber).take());
+        List<Subscription.Due> next = databases.inTransaction(
+                organisation, () -> subscription(subscriber).take());
         boolean goesOn = true;
         boolean justRead = true;
         for (int count = 1; !next.isEmpty() && goesOn; count++) {
@@ -107,9 +110,8 @@ class Dispatcher implements BackgroundWork, Chore {
                     && subscriber.mayRepeatLater(due.getFirst().event());
             next = storedWithNext
                     ? due.subList(1, due.size())
-                    : databases.of(
-                            organisation,
-                            session -> subscription(session, subscriber).handled(due, result));
+                    : databases.inTransaction(
+                            organisation, () -> subscription(subscriber).handled(due, result));
         }
         return !next.isEmpty();
     }
@@ -140,7 +142,8 @@ class Dispatcher implements BackgroundWork, Chore {
         }
     }
 
-    private Subscription subscription(Session session, Subscriber subscriber) {
-        return new Subscription(session, subscriber, node, clock.millis());
+    private Subscription subscription(Subscriber subscriber) {
+        return new Subscription(
+                domainEventRepository, eventCursorRepository, session, subscriber, node, clock.millis());
     }
 }

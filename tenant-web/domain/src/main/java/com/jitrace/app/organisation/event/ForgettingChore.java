@@ -1,7 +1,6 @@
 package com.jitrace.app.organisation.event;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,15 +26,8 @@ class ForgettingChore implements Chore {
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> Sql.of(
-                        "SELECT happened_at FROM domain_event WHERE number IS NOT NULL ORDER BY number LIMIT 1")
-                .list(
-                        session,
-                        row -> Math.max(
-                                startedAt + NOT_AFTER_START.toMillis(),
-                                row.getLong(1) + DomainEventRepository.KEPT.plus(LATE_BY).toMillis()))
-                .stream()
-                .findFirst()
+        return look -> domainEventRepository
+                .nextExpiryAt(startedAt, NOT_AFTER_START, LATE_BY)
                 .orElse(NEVER);
     }
 

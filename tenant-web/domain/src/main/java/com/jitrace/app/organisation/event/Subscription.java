@@ -1,7 +1,6 @@
 package com.jitrace.app.organisation.event;
 
 import com.jitrace.app.organisation.background.Backoff;
-import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import java.time.Duration;
@@ -9,7 +8,13 @@ import java.util.List;
 import org.hibernate.Session;
 
 /** Cursor, lease and retries of one subscriber in one organisation, in the caller's transaction. */
-record Subscription(Session session, Subscriber subscriber, WebNode node, long now) {
+record Subscription(
+        DomainEventRepository domainEventRepository,
+        EventCursorRepository eventCursorRepository,
+        Session session,
+        Subscriber subscriber,
+        WebNode node,
+        long now) {
     static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
     private static final int EVENTS_PER_QUERY_MAX = 20;
@@ -40,10 +45,7 @@ record Subscription(Session session, Subscriber subscriber, WebNode node, long n
 
     /** Takes the lease and returns what is due; empty when nothing is, or when another node has the lease. It must begin the transaction. */
     List<Due> take() {
-        Sql.of(
-                        "INSERT INTO event_cursor (subscriber) VALUES (?) ON DUPLICATE KEY UPDATE number = number",
-                        subscriber.name())
-                .execute(session);
+        eventCursorRepository.insertIfMissing(subscriber.name());
         return isOursOrFree() ? leaseNext() : List.of();
     }
 
@@ -51,50 +53,29 @@ record Subscription(Session session, Subscriber subscriber, WebNode node, long n
     List<Due> handled(List<Due> taken, Subscriber.Result result) {
         Due due = taken.getFirst();
         long number = due.event().number();
-        Sql advance = Sql.of(
-                "UPDATE event_cursor SET number = GREATEST(number, ?), lease_until = ? WHERE subscriber = ? AND holder = ?",
-                number,
-                WorkKind.EVENTS.leaseEnd(now),
-                subscriber.name(),
-                node.id());
-        if (advance.update(session) == 0) {
+
+        if (eventCursorRepository.advance(number, now, subscriber, node)) {
             return List.of();
         }
         if (result == Subscriber.Result.TRY_LATER) {
 
-            Sql.of(
-                            "REPLACE INTO event_retry (subscriber, number, attempts, retry_at) VALUES (?)",
-                            List.of(
-                                    subscriber.name(),
-                                    number,
-                                    due.attempts() + 1,
-                                    BACKOFF.retryAt(now, due.attempts())))
-                    .execute(session);
+            eventCursorRepository.storeRetry(
+                    subscriber.name(), number, due.attempts(), BACKOFF.retryAt(now, due.attempts()));
         } else if (due.attempts() > 0) {
-            Sql.of("DELETE FROM event_retry WHERE subscriber = ? AND number = ?", subscriber.name(), number)
-                    .execute(session);
+            eventCursorRepository.deleteRetry(subscriber.name(), number);
         }
         return taken.size() > 1 ? taken.subList(1, taken.size()) : leaseNext();
     }
 
     /** Locks the cursor. */
     private boolean isOursOrFree() {
-        return Sql.of(
-                                "SELECT holder IS NULL OR holder = ? OR lease_until < ? FROM event_cursor WHERE subscriber = ? FOR UPDATE",
-                                node.id(),
-                                now,
-                                subscriber.name())
-                        .number(session)
-                == 1;
+        return eventCursorRepository.lockIfFree(node.id(), now, subscriber.name());
     }
 
     private List<Due> leaseNext() {
         List<Due> next = next();
-        Sql lease = !next.isEmpty()
-                ? Sql.of("holder = ?, lease_until = ?", node.id(), WorkKind.EVENTS.leaseEnd(now))
-                : Sql.of("holder = NULL");
-        Sql.of("UPDATE event_cursor SET ? WHERE subscriber = ?", lease, subscriber.name())
-                .execute(session);
+
+        domainEventRepository.setLease(next, node, now, subscriber.name());
         return next;
     }
 }

@@ -2,12 +2,14 @@ package com.jitrace.app.organisation.factor;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.organisation.session.UserSessionRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
+import org.hibernate.Session;
 
 /** Says how far a session is trusted after its sign-in. */
 @ApplicationScoped
@@ -37,11 +39,22 @@ public class Assurances {
 
     private final Databases databases;
     private final Clock clock;
+    private final Session session;
+    private final FactorRepository factorRepository;
+    private final UserSessionRepository userSessionRepository;
 
     @Inject
-    Assurances(Databases databases, Clock clock) {
+    Assurances(
+            Databases databases,
+            Clock clock,
+            Session session,
+            FactorRepository factorRepository,
+            UserSessionRepository userSessionRepository) {
         this.databases = databases;
         this.clock = clock;
+        this.session = session;
+        this.factorRepository = factorRepository;
+        this.userSessionRepository = userSessionRepository;
     }
 
     /** At most two seconds old. */
@@ -51,7 +64,7 @@ public class Assurances {
 
     Level read(String sessionHash) {
         return databases
-                .control(session -> Sql.of("""
+                .inControlTransaction(() -> Sql.of("""
                 SELECT EXISTS (SELECT 1 FROM factor f WHERE f.account_id = a.id), o.requires_factor, s.confirmed_at, a.subject_hash
                 FROM kept_session s JOIN account a ON a.id = s.account_id JOIN organisation o ON o.id = a.organisation_id
                 WHERE s.secret_hash = ?""", sessionHash)
@@ -77,19 +90,14 @@ public class Assurances {
 
     /** Whether the password or a second factor was given lately in this session. */
     public boolean isRecent(String sessionHash) {
-        return databases.control(session -> Sql.of(
-                                "SELECT COUNT(*) FROM kept_session WHERE secret_hash = ? AND GREATEST(signed_in_at, confirmed_at) >= ?",
-                                sessionHash,
-                                clock.millis() - RECENT.toMillis())
-                        .number(session)
-                > 0);
+        return databases.inControlTransaction(
+                () -> userSessionRepository.isConfirmedSince(sessionHash, clock.millis() - RECENT.toMillis()));
     }
 
     /** A second factor was shown in this session just now. */
     public void confirm(String sessionHash) {
-        databases.control(session -> {
-            Sql.of("UPDATE kept_session SET confirmed_at = ? WHERE secret_hash = ?", clock.millis(), sessionHash)
-                    .execute(session);
+        databases.inControlTransaction(() -> {
+            factorRepository.confirmSession(clock.millis(), sessionHash);
             return true;
         });
         known.invalidate(sessionHash);

@@ -4,10 +4,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
-import jakarta.persistence.LockModeType;
 import jakarta.persistence.Table;
-import java.util.List;
-import org.hibernate.Session;
 
 /** A second factor of an account; a row of the control database. */
 @Entity
@@ -44,14 +41,6 @@ public class Factor {
         this.kind = kind;
         this.label = label;
         this.material = material;
-    }
-
-    /** Locks them, so that a code that is sent twice at once counts once. */
-    static List<Factor> of(Session session, String accountId) {
-        return session.createQuery("from Factor f where f.accountId = :account order by f.kind, f.label", Factor.class)
-                .setParameter("account", accountId)
-                .setLockMode(LockModeType.PESSIMISTIC_WRITE)
-                .list();
     }
 
     public String id() {

@@ -9,7 +9,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.hibernate.Session;
 
 /** Makes and checks the second factors that are typed: the codes of apps, and recovery codes. */
 @ApplicationScoped
@@ -20,13 +19,23 @@ class FactorCodes {
     private final Sealing sealing;
     private final FailedSignInRepository failedSignInRepository;
     private final RandomGenerator random;
+    private final FactorRepository factorRepository;
+    private final RecoveryCodes recoveryCodes;
 
     @Inject
-    FactorCodes(UnitOfWork unitOfWork, Sealing sealing, FailedSignInRepository failedSignInRepository, RandomGenerator random) {
+    FactorCodes(
+            UnitOfWork unitOfWork,
+            Sealing sealing,
+            FailedSignInRepository failedSignInRepository,
+            RandomGenerator random,
+            FactorRepository factorRepository,
+            RecoveryCodes recoveryCodes) {
         this.unitOfWork = unitOfWork;
         this.sealing = sealing;
         this.failedSignInRepository = failedSignInRepository;
         this.random = random;
+        this.factorRepository = factorRepository;
+        this.recoveryCodes = recoveryCodes;
     }
 
     String newAppSecret() {
@@ -53,8 +62,8 @@ class FactorCodes {
     }
 
     /** Replaces the signed-in person's recovery codes; the new ones cannot be shown again. */
-    List<String> renewRecoveryCodes(Session session) {
-        return RecoveryCodes.renew(session, unitOfWork.user().accountId(), random);
+    List<String> renewRecoveryCodes() {
+        return recoveryCodes.renew(unitOfWork.user().accountId(), random);
     }
 
     /** Counts a try of the signed-in person; false when it comes too soon after wrong ones. */
@@ -65,8 +74,8 @@ class FactorCodes {
     /** The signed-in person's factor that has this code, which then counts no more; call {@link #takeTry} first. */
     Optional<Factor> use(String typed) {
         String own = unitOfWork.user().accountId();
-        Optional<Factor> shown = unitOfWork.inControlDatabase(session -> Factor.of(session, own).stream()
-                .filter(one -> use(session, one, RecoveryCodes.tidy(typed)))
+        Optional<Factor> shown = unitOfWork.inControlDatabase(() -> factorRepository.ofAccount(own).stream()
+                .filter(one -> use(one, RecoveryCodes.tidy(typed)))
                 .findFirst());
         shown.ifPresent(one -> failedSignInRepository.forgive(triesName(), ""));
         return shown;
@@ -76,9 +85,9 @@ class FactorCodes {
         return "factor " + unitOfWork.user().accountId();
     }
 
-    private boolean use(Session session, Factor factor, String code) {
+    private boolean use(Factor factor, String code) {
         if (factor.kind() == Factor.Kind.RECOVERY && factor.id().equals(RecoveryCodes.id(factor.accountId(), code))) {
-            session.remove(factor);
+            factorRepository.delete(factor);
             return true;
         }
         return factor.kind() == Factor.Kind.APP

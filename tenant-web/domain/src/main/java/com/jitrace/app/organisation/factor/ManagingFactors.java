@@ -9,7 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.hibernate.Session;
 
 /** Lets each signed-in person add and remove second factors. Each change needs a recent factor, the first one a recent sign-in. */
@@ -30,20 +30,33 @@ public class ManagingFactors {
     private final Assurances assurances;
     private final SecurityLog log;
     private final FactorCodes codes;
+    private final Session session;
+    private final FactorQueries factorQueries;
+    private final FactorRepository factorRepository;
 
     @Inject
     ManagingFactors(
-            UnitOfWork unitOfWork, Passkeys passkeys, Assurances assurances, SecurityLog log, FactorCodes codes) {
+            UnitOfWork unitOfWork,
+            Passkeys passkeys,
+            Assurances assurances,
+            SecurityLog log,
+            FactorCodes codes,
+            Session session,
+            FactorQueries factorQueries,
+            FactorRepository factorRepository) {
         this.unitOfWork = unitOfWork;
         this.passkeys = passkeys;
         this.assurances = assurances;
         this.log = log;
         this.codes = codes;
+        this.session = session;
+        this.factorQueries = factorQueries;
+        this.factorRepository = factorRepository;
     }
 
     public List<Factor> own() {
         return unitOfWork.inControlDatabase(
-                session -> Factor.of(session, unitOfWork.user().accountId()));
+                () -> factorRepository.ofAccount(unitOfWork.user().accountId()));
     }
 
     /** Passkeys and apps. */
@@ -71,32 +84,32 @@ public class ManagingFactors {
         if (factor.label().isEmpty() || factor.label().length() > Factor.LABEL_CHARACTERS_MAX) {
             return new NotChanged("factors.label-bad");
         }
-        return change((session, all) -> {
-            if (session.find(Factor.class, factor.id()) != null) {
+        return change(all -> {
+            if (factorRepository.find(factor.id()).isPresent()) {
                 return new NotChanged("factors.known");
             }
             if (devices(all).size() >= DEVICES_MAX) {
                 return new NotChanged("factors.too-many");
             }
-            session.persist(factor);
+            factorRepository.insert(factor);
             unitOfWork.afterCommit(() -> assurances.confirm(Caller.current().session()));
             return changed(
                     SecurityEvent.Kind.FACTOR_ADDED,
                     factor.label(),
-                    all.isEmpty() ? codes.renewRecoveryCodes(session) : List.of());
+                    all.isEmpty() ? codes.renewRecoveryCodes() : List.of());
         });
     }
 
     /** The recovery codes end with the last passkey or app. */
     public Change remove(String id) {
-        return change((session, all) -> {
+        return change(all -> {
             Optional<Factor> found =
                     devices(all).stream().filter(one -> one.id().equals(id)).findFirst();
             boolean last = devices(all).size() == 1;
             if (found.isEmpty()) {
                 return new NotChanged("factors.unknown");
             }
-            if (last && RequiringFactors.isRequired(session, unitOfWork.user())) {
+            if (last && factorQueries.isRequired(unitOfWork.user())) {
                 return new NotChanged("factors.last");
             }
             (last ? all : List.of(found.get())).forEach(session::remove);
@@ -105,9 +118,9 @@ public class ManagingFactors {
     }
 
     public Change renewRecoveryCodes() {
-        return change((session, all) -> all.isEmpty()
+        return change(all -> all.isEmpty()
                 ? new NotChanged("factors.own-first")
-                : changed(SecurityEvent.Kind.RECOVERY_CODES, "", codes.renewRecoveryCodes(session)));
+                : changed(SecurityEvent.Kind.RECOVERY_CODES, "", codes.renewRecoveryCodes()));
     }
 
     /** Whether the person must sign in again before a first factor is taken. */
@@ -115,7 +128,7 @@ public class ManagingFactors {
         return own().isEmpty() && !assurances.isRecent(Caller.current().session());
     }
 
-    private Change change(BiFunction<Session, List<Factor>, Change> work) {
+    private Change change(Function<List<Factor>, Change> work) {
         Assurances.Level level = assurances.read(Caller.current().session());
         if (level == Assurances.Level.FEDERATED) {
             return new NotChanged("provider.decides");
@@ -125,8 +138,8 @@ public class ManagingFactors {
         }
         return isSignInTooOld()
                 ? new NotChanged("factors.sign-in-again")
-                : unitOfWork.inControlDatabase(session ->
-                        work.apply(session, Factor.of(session, unitOfWork.user().accountId())));
+                : unitOfWork.inControlDatabase(() ->
+                        work.apply(factorRepository.ofAccount(unitOfWork.user().accountId())));
     }
 
     private Change changed(SecurityEvent.Kind kind, String subject, List<String> recoveryCodes) {

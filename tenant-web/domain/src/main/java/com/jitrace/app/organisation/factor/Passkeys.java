@@ -19,7 +19,6 @@ import com.webauthn4j.data.extension.authenticator.AuthenticationExtensionsAuthe
 import com.webauthn4j.server.ServerProperty;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
@@ -28,7 +27,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.hibernate.Session;
 
 /**
  * Checks the answers of passkeys (WebAuthn); the device must have verified its user. A challenge is its own time, encrypted, so the sign-in page
@@ -51,12 +49,14 @@ public class Passkeys {
     private final PasskeySite site;
     private final Sealing sealing;
     private final Clock clock;
+    private final FactorRepository factorRepository;
 
     @Inject
-    Passkeys(PasskeySite site, Sealing sealing, Clock clock) {
+    Passkeys(PasskeySite site, Sealing sealing, Clock clock, FactorRepository factorRepository) {
         this.site = site;
         this.sealing = sealing;
         this.clock = clock;
+        this.factorRepository = factorRepository;
     }
 
     public PasskeySite site() {
@@ -94,10 +94,10 @@ public class Passkeys {
     }
 
     /** The stored passkey that gave this answer; each answer counts once. */
-    Optional<Factor> use(Session session, String answer) {
+    Optional<Factor> use(String answer) {
         return checked(answer, () -> Library.CHECKS.parseAuthenticationResponseJSON(answer))
                 .flatMap(data -> Optional.ofNullable(data.getCredentialId())
-                        .map(bytes -> session.find(Factor.class, id(bytes), LockModeType.PESSIMISTIC_WRITE))
+                        .map(bytes -> factorRepository.lock(id(bytes)).orElse(null))
                         .filter(found -> found.kind() == Factor.Kind.PASSKEY
                                 && checked(answer, () -> verify(data, found)).orElse(false)));
     }

@@ -1,6 +1,8 @@
 package com.jitrace.app.organisation.factor;
 
 import com.jitrace.app.organisation.credential.Secrets;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
@@ -10,16 +12,24 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Codes for the day when the other factors are lost. Each has 80 random bits, so a fast hash keeps it safe. */
-final class RecoveryCodes {
+@Dependent
+class RecoveryCodes {
     private static final int COUNT = 10;
     private static final int LENGTH = 16;
     private static final String SIGNS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 
-    private RecoveryCodes() {}
+    private final Session session;
+    private final FactorRepository factorRepository;
+
+    @Inject
+    RecoveryCodes(Session session, FactorRepository factorRepository) {
+        this.session = session;
+        this.factorRepository = factorRepository;
+    }
 
     /** Replaces the account's codes and returns the new ones. */
-    static List<String> renew(Session session, String accountId, RandomGenerator random) {
-        Factor.of(session, accountId).stream()
+    List<String> renew(String accountId, RandomGenerator random) {
+        factorRepository.ofAccount(accountId).stream()
                 .filter(one -> one.kind() == Factor.Kind.RECOVERY)
                 .forEach(session::remove);
         List<String> codes = Stream.generate(() -> random.ints(LENGTH, 0, SIGNS.length())
@@ -28,8 +38,8 @@ final class RecoveryCodes {
                         .replaceAll("(.{4})(?=.)", "$1-"))
                 .limit(COUNT)
                 .toList();
-        codes.forEach(
-                code -> session.persist(new Factor(id(accountId, code), accountId, Factor.Kind.RECOVERY, "", "")));
+        codes.forEach(code -> factorRepository.insert(
+                new Factor(RecoveryCodes.id(accountId, code), accountId, Factor.Kind.RECOVERY, "", "")));
         return codes;
     }
 

@@ -7,11 +7,9 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Lets an administrator require a second factor of all people of the organisation. */
 @ApplicationScoped
@@ -21,32 +19,33 @@ public class RequiringFactors {
     private final Team team;
     private final SecurityLog log;
     private final CurrentUser user;
+    private final FactorQueries factorQueries;
+    private final FactorRepository factorRepository;
 
     @Inject
-    RequiringFactors(Databases databases, Team team, SecurityLog log, CurrentUser user) {
+    RequiringFactors(
+            Databases databases,
+            Team team,
+            SecurityLog log,
+            CurrentUser user,
+            FactorQueries factorQueries,
+            FactorRepository factorRepository) {
         this.databases = databases;
         this.team = team;
         this.log = log;
         this.user = user;
+        this.factorQueries = factorQueries;
+        this.factorRepository = factorRepository;
     }
 
     public boolean isRequired() {
-        return databases.control(session -> isRequired(session, user.required()));
-    }
-
-    static boolean isRequired(Session session, SignedIn who) {
-        return Sql.of("SELECT requires_factor FROM organisation WHERE id = ?", who.organisationId())
-                        .number(session)
-                == 1;
+        return databases.inControlTransaction(() -> factorQueries.isRequired(user.required()));
     }
 
     /** The ids of the organisation's accounts that have one; for administrators. */
     public Set<String> protectedAccounts() {
         String own = team.leader().organisationId();
-        return databases.control(session -> Set.copyOf(Sql.of(
-                        "SELECT DISTINCT a.id FROM account a JOIN factor f ON f.account_id = a.id WHERE a.organisation_id = ?",
-                        own)
-                .texts(session)));
+        return databases.inControlTransaction(() -> Set.copyOf(factorRepository.protectedAccounts(own)));
     }
 
     /** False when the administrator has none. */
@@ -56,9 +55,8 @@ public class RequiringFactors {
         if (!protectedAccounts().contains(admin.accountId())) {
             return false;
         }
-        databases.control(session -> {
-            Sql.of("UPDATE organisation SET requires_factor = ? WHERE id = ?", required ? 1 : 0, admin.organisationId())
-                    .execute(session);
+        databases.inControlTransaction(() -> {
+            factorRepository.setRequired(required, admin.organisationId());
             return true;
         });
         log.record(admin, required ? SecurityEvent.Kind.FACTOR_REQUIRED : SecurityEvent.Kind.FACTOR_OPTIONAL, "");

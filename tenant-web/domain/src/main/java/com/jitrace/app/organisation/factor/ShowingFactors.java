@@ -32,7 +32,7 @@ public class ShowingFactors {
         String own = unitOfWork.user().accountId();
         return settle(
                 unitOfWork
-                        .inControlDatabase(session -> passkeys.use(session, answer))
+                        .inControlDatabase(() -> passkeys.use(answer))
                         .filter(found -> found.accountId().equals(own)),
                 "factors.passkey-refused");
     }

@@ -28,7 +28,7 @@ public class SigningInByPasskey {
 
     /** The enabled account whose passkey gave this answer. */
     public Optional<SignedIn> signIn(String answer) {
-        return databases.control(session -> passkeys.use(session, answer)).flatMap(passkey -> {
+        return databases.inControlTransaction(() -> passkeys.use(answer)).flatMap(passkey -> {
             Optional<SignedIn> who = accounts.standing(passkey.accountId()).map(AccountState::who);
             who.ifPresent(person -> log.record(person, SecurityEvent.Kind.SIGN_IN, passkey.label()));
             return who;

@@ -13,9 +13,10 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class UsedFeatureQueries {
     private final Sql query;
+    private final Session session;
 
     @Inject
-    UsedFeatureQueries(@Any Instance<FeatureUse> uses) {
+    UsedFeatureQueries(@Any Instance<FeatureUse> uses, Session session) {
         query = Sql.joined(
                 " UNION ALL ",
                 uses.stream()
@@ -24,9 +25,10 @@ public class UsedFeatureQueries {
                                 use.feature().name(),
                                 Sql.of(use.rows())))
                         .toList());
+        this.session = session;
     }
 
-    public Set<Feature> in(Session session) {
+    public Set<Feature> in() {
         return query.texts(session).stream().map(Feature::valueOf).collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -1,6 +1,5 @@
 package com.jitrace.app.organisation.grantor;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
@@ -20,15 +19,5 @@ public record Grantor(String accountId, int generation, String keyLine) {
 
     public static Grantor read(ResultSet row) throws SQLException {
         return new Grantor(row.getString("account_id"), row.getInt("generation"), row.getString("key_line"));
-    }
-
-    /** For an insert into {@link #COLUMNS}. */
-    public Sql values() {
-        return Sql.of("?, ?, ?", accountId, generation, keyLine);
-    }
-
-    /** For an update. */
-    public Sql assignments() {
-        return Sql.of("account_id = ?, generation = ?, key_line = ?", accountId, generation, keyLine);
     }
 }

@@ -11,23 +11,26 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.Set;
+import org.hibernate.Session;
 
 /** Checks a grantor at each use of an access, so that its end needs no write to a second database. Call it outside transactions. */
 @ApplicationScoped
 public class GrantorQueries {
     private final Databases databases;
     private final Clock clock;
+    private final Session session;
 
     @Inject
-    GrantorQueries(Databases databases, Clock clock) {
+    GrantorQueries(Databases databases, Clock clock, Session session) {
         this.databases = databases;
         this.clock = clock;
+        this.session = session;
     }
 
     /** The user and the key of this request; empty for an account of single sign-on, whose removal at its provider can go unnoticed. */
     public Optional<Grantor> of(SignedIn who) {
         return databases
-                .readControl(session -> Sql.of(
+                .readOnlyControl(() -> Sql.of(
                                 "SELECT generation FROM account WHERE id = ? AND disabled_at = 0 AND subject_hash IS NULL",
                                 who.accountId())
                         .list(
@@ -48,40 +51,44 @@ public class GrantorQueries {
     /** The user and the key of this request, for a link that expires soon. So an account of single sign-on can make one too. */
     public Grantor ofLink(SignedIn who) {
         long generation =
-                databases.readControl(Sql.of("SELECT generation FROM account WHERE id = ?", who.accountId())::number);
+                databases.readOnlyControl(() -> Sql.of("SELECT generation FROM account WHERE id = ?", who.accountId())
+                        .number(session));
         return new Grantor(who.accountId(), (int) generation, Caller.current().keyLine());
     }
 
     /** Like {@link #holds}, and false too while the account has none of the roles that make such links. A link without an account lasts its term. */
     public boolean holdsLink(Grantor grantor, Set<Role> roles) {
         return grantor.isUnknown()
-                || databases.readControl(Sql.of(
-                                "? AND a.disabled_at = 0 AND (?)",
-                                counting(grantor),
-                                Sql.joined(
-                                        " OR ",
-                                        roles.stream()
-                                                .sorted()
-                                                .map(role -> Sql.of(
-                                                        "FIND_IN_SET(?, REPLACE(a.roles, ' ', ','))", role.name()))
-                                                .toList()))::number)
+                || databases.readOnlyControl(() -> Sql.of(
+                                        "? AND a.disabled_at = 0 AND (?)",
+                                        counting(grantor),
+                                        Sql.joined(
+                                                " OR ",
+                                                roles.stream()
+                                                        .sorted()
+                                                        .map(role -> Sql.of(
+                                                                "FIND_IN_SET(?, REPLACE(a.roles, ' ', ','))",
+                                                                role.name()))
+                                                        .toList()))
+                                .number(session))
                         > 0;
     }
 
     /** False for good once the account was disabled, reset or demoted, or the key revoked. */
     public boolean holds(Grantor grantor) {
-        return databases.readControl(counting(grantor)::number) > 0;
+        return databases.readOnlyControl(() -> counting(grantor).number(session)) > 0;
     }
 
     /** The same, and false too when the key has expired without a successor. */
     public boolean holdsWithValidKey(Grantor grantor) {
         return grantor.keyLine().isEmpty()
                 ? holds(grantor)
-                : databases.readControl(Sql.of(
-                                "? AND EXISTS (SELECT 1 FROM api_key WHERE key_line = ? AND revoked_at = 0 AND expires_at > ?)",
-                                counting(grantor),
-                                grantor.keyLine(),
-                                clock.millis())::number)
+                : databases.readOnlyControl(() -> Sql.of(
+                                        "? AND EXISTS (SELECT 1 FROM api_key WHERE key_line = ? AND revoked_at = 0 AND expires_at > ?)",
+                                        counting(grantor),
+                                        grantor.keyLine(),
+                                        clock.millis())
+                                .number(session))
                         > 0;
     }
 

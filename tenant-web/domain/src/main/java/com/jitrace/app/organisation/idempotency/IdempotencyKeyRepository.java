@@ -1,6 +1,8 @@
 package com.jitrace.app.organisation.idempotency;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -8,9 +10,17 @@ import java.util.Optional;
 import org.hibernate.Session;
 
 /** The table of idempotency keys, in the caller's transaction. A row without an answer has the status 0. */
-record IdempotencyKeyRepository(Session session) {
+@Dependent
+class IdempotencyKeyRepository {
 
     record Row(String hash, Optional<StoredAnswer> answer, long createdAt) {}
+
+    private final Session session;
+
+    @Inject
+    IdempotencyKeyRepository(Session session) {
+        this.session = session;
+    }
 
     Optional<Row> find(KeyedRequest request) {
         return Sql.of("SELECT * FROM idempotency WHERE ?", is(request))

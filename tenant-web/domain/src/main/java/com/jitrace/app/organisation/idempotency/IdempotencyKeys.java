@@ -25,14 +25,16 @@ public class IdempotencyKeys {
 
     private final Databases databases;
     private final Clock clock;
+    private final IdempotencyKeyRepository idempotencyKeyRepository;
 
     /** Request hashes by account and key. It only spares this node work: between nodes the table's primary key decides. */
     private final Map<List<String>, String> running = new ConcurrentHashMap<>();
 
     @Inject
-    IdempotencyKeys(Databases databases, Clock clock) {
+    IdempotencyKeys(Databases databases, Clock clock, IdempotencyKeyRepository idempotencyKeyRepository) {
         this.databases = databases;
         this.clock = clock;
+        this.idempotencyKeyRepository = idempotencyKeyRepository;
     }
 
     /** The state of the key; for an unused one, an attempt begins on this thread. */
@@ -64,8 +66,8 @@ public class IdempotencyKeys {
         try {
             Optional<KeyState> known = lookUp ? find(request) : Optional.empty();
             begun = known.isEmpty();
-            return known.orElseGet(() ->
-                    new KeyState.Unused(new KeyedAttempt(databases, request, clock, lookUp, () -> running.remove(id))));
+            return known.orElseGet(() -> new KeyState.Unused(new KeyedAttempt(
+                    idempotencyKeyRepository, databases, request, clock, lookUp, () -> running.remove(id))));
         } finally {
             if (!begun) {
                 running.remove(id);
@@ -75,7 +77,7 @@ public class IdempotencyKeys {
 
     private Optional<KeyState> find(KeyedRequest request) {
         return databases
-                .read(request.organisation(), session -> new IdempotencyKeyRepository(session).find(request))
+                .readOnly(request.organisation(), () -> idempotencyKeyRepository.find(request))
                 .map(row -> state(request, row));
     }
 

@@ -1,12 +1,23 @@
 package com.jitrace.app.organisation.idempotency;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import org.hibernate.Session;
 
 /** Adds the keys and answers of several requests to the transaction of their work. */
-public record KeyedAnswerRepository(Session session) {
+@Dependent
+public class KeyedAnswerRepository {
+
+    private final Session session;
+
+    @Inject
+    KeyedAnswerRepository(Session session) {
+        this.session = session;
+    }
+
     /** Throws if one of the keys is there already. After the commit, each request's own thread calls {@link KeyedAttempt#finishedByOther}. */
     public <T> void insertAll(List<Map.Entry<KeyedAnswer<T>, T>> results) {
         Sql.insert(

@@ -6,7 +6,6 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.hibernate.Session;
 import org.hibernate.exception.ConstraintViolationException;
 
 /**
@@ -22,17 +21,25 @@ public final class KeyedAttempt implements AutoCloseable {
     private final Clock clock;
     private final Runnable onClose;
     private final LateCommit commit;
+    private final IdempotencyKeyRepository idempotencyKeyRepository;
     private boolean finished;
     private boolean overtaken;
     private boolean lookedUp;
 
-    KeyedAttempt(Databases databases, KeyedRequest request, Clock clock, boolean lookedUp, Runnable onClose) {
+    KeyedAttempt(
+            IdempotencyKeyRepository idempotencyKeyRepository,
+            Databases databases,
+            KeyedRequest request,
+            Clock clock,
+            boolean lookedUp,
+            Runnable onClose) {
+        this.idempotencyKeyRepository = idempotencyKeyRepository;
         this.databases = databases;
         this.request = request;
         this.clock = clock;
         this.lookedUp = lookedUp;
         this.onClose = onClose;
-        this.commit = databases.commitLate(request.organisation(), session -> insert(session, Optional.empty()));
+        this.commit = databases.commitLate(request.organisation(), () -> insert(Optional.empty()));
     }
 
     /** Commits work, key and answer, unless another request has {@linkplain #wasOvertaken overtaken} this attempt. */
@@ -41,15 +48,15 @@ public final class KeyedAttempt implements AutoCloseable {
             return;
         }
         try {
-            commit.commit(session -> {
+            commit.commit(() -> {
                 if (commit.isMarked()) {
                     LOG.log(
                             Level.FINE,
                             "the request with Idempotency-Key {0} needed several transactions",
                             request.key());
-                    new IdempotencyKeyRepository(session).update(request, answer);
+                    idempotencyKeyRepository.update(request, answer);
                 } else {
-                    insert(session, Optional.of(answer));
+                    insert(Optional.of(answer));
                 }
             });
             finished = true;
@@ -65,7 +72,7 @@ public final class KeyedAttempt implements AutoCloseable {
         if (!lookedUp && !overtaken) {
             lookedUp = true;
             overtaken = databases
-                    .read(request.organisation(), session -> new IdempotencyKeyRepository(session).find(request))
+                    .readOnly(request.organisation(), () -> idempotencyKeyRepository.find(request))
                     .isPresent();
         }
         return overtaken;
@@ -109,9 +116,9 @@ public final class KeyedAttempt implements AutoCloseable {
         return overtaken;
     }
 
-    private void insert(Session session, Optional<StoredAnswer> answer) {
+    private void insert(Optional<StoredAnswer> answer) {
         try {
-            new IdempotencyKeyRepository(session).insert(request, clock.millis(), answer);
+            idempotencyKeyRepository.insert(request, clock.millis(), answer);
         } catch (ConstraintViolationException e) {
             overtaken = true;
             throw e;
@@ -123,8 +130,8 @@ public final class KeyedAttempt implements AutoCloseable {
         try {
             commit.close();
             if (!finished && commit.isMarked() && !commit.hasCommittedWork()) {
-                databases.of(request.organisation(), session -> {
-                    new IdempotencyKeyRepository(session).deleteUnanswered(request);
+                databases.inTransaction(request.organisation(), () -> {
+                    idempotencyKeyRepository.deleteUnanswered(request);
                     return true;
                 });
             }

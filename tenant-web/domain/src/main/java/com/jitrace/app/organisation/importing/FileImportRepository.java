@@ -7,6 +7,8 @@ import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -19,9 +21,17 @@ import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
 /** The table of uploaded files, in the caller's transaction. */
-record FileImportRepository(Session session) {
+@Dependent
+class FileImportRepository {
     /** Below the 16 MiB that the database takes in one statement. */
     private static final int CONTENT_BYTES_MAX = 15 << 20;
+
+    private final Session session;
+
+    @Inject
+    FileImportRepository(Session session) {
+        this.session = session;
+    }
 
     /** The table as it is stored. */
     static String content(Table table) throws UnreadableTable {

@@ -14,7 +14,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Records staged files of every kind in the background. A job checks its file again, because the data may have changed while it waited. */
 @ApplicationScoped
@@ -25,12 +24,14 @@ public class ImportJobs implements JobHandler {
     private final UnitOfWork unitOfWork;
     private final Importers importers;
     private final Jobs jobs;
+    private final FileImportRepository fileImportRepository;
 
     @Inject
-    ImportJobs(UnitOfWork unitOfWork, Importers importers, Jobs jobs) {
+    ImportJobs(UnitOfWork unitOfWork, Importers importers, Jobs jobs, FileImportRepository fileImportRepository) {
         this.unitOfWork = unitOfWork;
         this.importers = importers;
         this.jobs = jobs;
+        this.fileImportRepository = fileImportRepository;
     }
 
     ImportOutcome.Receipt start(FileImportRepository files, String id, FileCheck check) {
@@ -39,13 +40,11 @@ public class ImportJobs implements JobHandler {
         return files.committed(file, importer)
                 .map(other -> ImportOutcome.Receipt.repeated(other, files))
                 .orElseGet(() -> {
-                    Job job = jobs.start(
-                            files.session(),
-                            new JobRequest(
-                                    file.kind(),
-                                    String.valueOf(check.rowsToRecord()),
-                                    check.options().with(FILE, id).json(),
-                                    check.rowCount()));
+                    Job job = jobs.start(new JobRequest(
+                            file.kind(),
+                            String.valueOf(check.rowsToRecord()),
+                            check.options().with(FILE, id).json(),
+                            check.rowCount()));
                     files.start(file, importer, job.id(), check.faultyRows());
                     return ImportOutcome.Receipt.of(files.lock(id), check);
                 });
@@ -70,8 +69,8 @@ public class ImportJobs implements JobHandler {
 
     private JobResult run(JobRun run, TableSlot slot) {
         Importer importer = importers.of(run.kind());
-        StagedFile file = unitOfWork.inOwnDatabase(session -> fileOf(run, importer, new FileImportRepository(session)));
-        Table table = slot.holding(unitOfWork.inOwnDatabase(session -> new FileImportRepository(session).table(file.id())));
+        StagedFile file = unitOfWork.inTransaction(() -> fileOf(run, importer, fileImportRepository));
+        Table table = slot.holding(unitOfWork.inTransaction(() -> fileImportRepository.table(file.id())));
         JobResult finished = new JobResult.Finished(Optional.empty(), file.id());
         if (file.stage() == StagedFile.Stage.RECORDED || table.rows().isEmpty()) {
             return finished;
@@ -86,7 +85,9 @@ public class ImportJobs implements JobHandler {
                 unitOfWork.now());
         ImportOutcome outcome = checked.refusal(importer)
                 .<ImportOutcome>map(ImportOutcome.Refused::new)
-                .orElseGet(() -> new StagedRun(unitOfWork, importer, file.id(), checked, Optional.of(run)).record());
+                .orElseGet(() -> new StagedRun(
+                                fileImportRepository, unitOfWork, importer, file.id(), checked, Optional.of(run))
+                        .record());
         return outcome instanceof ImportOutcome.Refused refused ? notDone(refused.fault()) : finished;
     }
 
@@ -97,7 +98,7 @@ public class ImportJobs implements JobHandler {
                         run.kind(),
                         new ImportOptions(run.parameters()),
                         "",
-                        importer.adopt(files.session(), run.parameters()).text(),
+                        importer.adopt(run.parameters()).text(),
                         run.who().accountId(),
                         unitOfWork.now()));
     }
@@ -111,7 +112,7 @@ public class ImportJobs implements JobHandler {
     }
 
     @Override
-    public void givenUp(Session session, CanonicalJson parameters) {
-        parameters.optionalText(FILE).ifPresent(new FileImportRepository(session)::reopen);
+    public void givenUp(CanonicalJson parameters) {
+        parameters.optionalText(FILE).ifPresent(fileImportRepository::reopen);
     }
 }

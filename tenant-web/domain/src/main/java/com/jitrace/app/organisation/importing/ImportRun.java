@@ -2,7 +2,6 @@ package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.table.ListOutcome;
 import java.util.function.Supplier;
-import org.hibernate.Session;
 
 /** Ties a writer's transactions to its file and its job, so that a cancelled job writes no more, and a file is not written twice. */
 public interface ImportRun {
@@ -10,12 +9,12 @@ public interface ImportRun {
     ImportRun DIRECT = new ImportRun() {};
 
     /** Wraps the work of the transaction that records the whole file. */
-    default ListOutcome whole(Session session, Supplier<ListOutcome> write) {
+    default ListOutcome whole(Supplier<ListOutcome> write) {
         return write.get();
     }
 
     /** Wraps the work of one of several transactions. After a restart, the check must recognise the rows that are written. */
-    default ListOutcome portion(Session session, Supplier<ListOutcome> write) {
+    default ListOutcome portion(Supplier<ListOutcome> write) {
         return write.get();
     }
 

@@ -12,7 +12,6 @@ import com.jitrace.chain.entry.CanonicalJson;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** One kind of file. Implementations are application-scoped beans, and are called outside transactions in the name of a user with one of their roles. */
 public interface Importer {
@@ -82,7 +81,7 @@ public interface Importer {
     }
 
     /** Takes over the rows of a job that release ca2e72b4 started without a staged file. */
-    default Table adopt(Session session, CanonicalJson parameters) {
+    default Table adopt(CanonicalJson parameters) {
         throw new IllegalStateException("jobs of kind " + kind() + " always name a staged file");
     }
 }

@@ -29,13 +29,20 @@ public class ImportingAtOnce {
     private final Importers importers;
     private final ImportJobs jobs;
     private final ColumnMemory memory;
+    private final FileImportRepository fileImportRepository;
 
     @Inject
-    ImportingAtOnce(UnitOfWork unitOfWork, Importers importers, ImportJobs jobs, ColumnMemory memory) {
+    ImportingAtOnce(
+            UnitOfWork unitOfWork,
+            Importers importers,
+            ImportJobs jobs,
+            ColumnMemory memory,
+            FileImportRepository fileImportRepository) {
         this.unitOfWork = unitOfWork;
         this.importers = importers;
         this.jobs = jobs;
         this.memory = memory;
+        this.fileImportRepository = fileImportRepository;
     }
 
     public FileCheck dryRun(FileRequest request, byte[] bytes, FileCheck.Window window) {
@@ -91,9 +98,8 @@ public class ImportingAtOnce {
         Table table = check.file().table();
         String content = FileImportRepository.content(table);
         String id = unitOfWork.newId();
-        String job = unitOfWork.inOwnDatabase(session -> {
-            FileImportRepository files = new FileImportRepository(session);
-            files.add(
+        String job = unitOfWork.inTransaction(() -> {
+            fileImportRepository.add(
                     id,
                     request.kind(),
                     request.options(),
@@ -101,8 +107,8 @@ public class ImportingAtOnce {
                     content,
                     unitOfWork.user().accountId(),
                     unitOfWork.now());
-            files.choose(id, check.file().choices());
-            return jobs.start(files, id, check).file().job();
+            fileImportRepository.choose(id, check.file().choices());
+            return jobs.start(fileImportRepository, id, check).file().job();
         });
         return new Imported(
                 check,

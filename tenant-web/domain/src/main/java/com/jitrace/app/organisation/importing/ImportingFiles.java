@@ -39,13 +39,20 @@ public class ImportingFiles {
     private final Importers importers;
     private final ImportJobs jobs;
     private final ColumnMemory memory;
+    private final FileImportRepository fileImportRepository;
 
     @Inject
-    ImportingFiles(UnitOfWork unitOfWork, Importers importers, ImportJobs jobs, ColumnMemory memory) {
+    ImportingFiles(
+            UnitOfWork unitOfWork,
+            Importers importers,
+            ImportJobs jobs,
+            ColumnMemory memory,
+            FileImportRepository fileImportRepository) {
         this.unitOfWork = unitOfWork;
         this.importers = importers;
         this.jobs = jobs;
         this.memory = memory;
+        this.fileImportRepository = fileImportRepository;
     }
 
     /** Reads and stages a person's file, and returns its id. */
@@ -232,7 +239,8 @@ public class ImportingFiles {
                     file.choices().forNextFile());
             return checked.needsJob(importer, rowsAtOnceMax)
                     ? staged(files -> jobs.start(files, file.id(), checked.check()))
-                    : new StagedRun(unitOfWork, importer, file.id(), checked, Optional.empty()).record();
+                    : new StagedRun(fileImportRepository, unitOfWork, importer, file.id(), checked, Optional.empty())
+                            .record();
         }
     }
 
@@ -241,7 +249,7 @@ public class ImportingFiles {
     }
 
     private <T> T staged(Function<FileImportRepository, T> work) {
-        return unitOfWork.inOwnDatabase(session -> work.apply(new FileImportRepository(session)));
+        return unitOfWork.inTransaction(() -> work.apply(fileImportRepository));
     }
 
     /** Only committed lists of events stay, so that none is recorded twice. */

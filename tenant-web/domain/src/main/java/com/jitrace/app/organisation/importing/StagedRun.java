@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ListOutcome;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.hibernate.Session;
 
 /** Records a staged file. */
 final class StagedRun implements ImportRun {
@@ -14,10 +13,18 @@ final class StagedRun implements ImportRun {
     private final CheckedFile checked;
     private final Optional<JobRun> job;
     private final String id;
+    private final FileImportRepository fileImportRepository;
     private boolean inPortions;
     private Optional<ImportOutcome> receipt = Optional.empty();
 
-    StagedRun(UnitOfWork unitOfWork, Importer importer, String id, CheckedFile checked, Optional<JobRun> job) {
+    StagedRun(
+            FileImportRepository fileImportRepository,
+            UnitOfWork unitOfWork,
+            Importer importer,
+            String id,
+            CheckedFile checked,
+            Optional<JobRun> job) {
+        this.fileImportRepository = fileImportRepository;
         this.unitOfWork = unitOfWork;
         this.importer = importer;
         this.id = id;
@@ -31,47 +38,47 @@ final class StagedRun implements ImportRun {
             return new ImportOutcome.Refused(not.faults().getFirst());
         }
         if (receipt.isEmpty()) {
-            unitOfWork.inOwnDatabase(
-                    session -> whole(session, () -> inPortions ? ListOutcome.Stored.NOTHING : outcome));
+            unitOfWork.inTransaction(() -> whole(() -> inPortions ? ListOutcome.Stored.NOTHING : outcome));
         }
         return receipt.orElseThrow();
     }
 
     @Override
-    public ListOutcome whole(Session session, Supplier<ListOutcome> write) {
-        job.ifPresent(run -> run.passPointOfNoReturn(session));
-        FileImportRepository files = new FileImportRepository(session);
-        StagedFile file = files.lock(id);
+    public ListOutcome whole(Supplier<ListOutcome> write) {
+        job.ifPresent(run -> run.passPointOfNoReturn());
+
+        StagedFile file = fileImportRepository.lock(id);
         String jobId = job.map(JobRun::id).orElse("");
-        receipt = files.committed(file, importer)
+        receipt = fileImportRepository
+                .committed(file, importer)
                 .filter(other -> other.stage() == StagedFile.Stage.RECORDED
                         || !other.job().equals(jobId))
-                .map(other -> ImportOutcome.Receipt.repeated(other, files));
+                .map(other -> ImportOutcome.Receipt.repeated(other, fileImportRepository));
         if (receipt.isPresent()) {
             return ListOutcome.Stored.NOTHING;
         }
         ListOutcome outcome = write.get();
         if (outcome instanceof ListOutcome.Stored stored) {
             // a job that writes portions cannot tell its own rows from those that were left out as repeated
-            files.start(
+            fileImportRepository.start(
                     file,
                     importer,
                     jobId,
                     inPortions ? file.leftOut() : checked.check().faultyRows());
-            files.wrote(id, stored);
-            files.finish(id, unitOfWork.now());
-            receipt = Optional.of(ImportOutcome.Receipt.of(files.lock(id), checked.check()));
+            fileImportRepository.wrote(id, stored);
+            fileImportRepository.finish(id, unitOfWork.now());
+            receipt = Optional.of(ImportOutcome.Receipt.of(fileImportRepository.lock(id), checked.check()));
         }
         return outcome;
     }
 
     @Override
-    public ListOutcome portion(Session session, Supplier<ListOutcome> write) {
-        job.ifPresent(run -> run.passPointOfNoReturn(session));
+    public ListOutcome portion(Supplier<ListOutcome> write) {
+        job.ifPresent(run -> run.passPointOfNoReturn());
         ListOutcome outcome = write.get();
         if (outcome instanceof ListOutcome.Stored stored) {
             inPortions = true;
-            new FileImportRepository(session).wrote(id, stored);
+            fileImportRepository.wrote(id, stored);
         }
         return outcome;
     }

@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.function.Consumer;
-import org.hibernate.Session;
 
 /** Does what follows the end of a job, in the transaction that stores the end: publishes it, and cleans up after a job without a result. */
 @ApplicationScoped
@@ -21,18 +20,17 @@ class JobEndings {
         this.events = events;
     }
 
-    void end(Session session, OrganisationId organisation, Job job, Consumer<Job> as) {
+    void end(OrganisationId organisation, Job job, Consumer<Job> as) {
         as.accept(job);
         if (job.state() == Job.State.FAILED) {
-            publishEnd(session, job);
+            publishEnd(job);
         }
         dropFile(organisation, job);
-        handlers.of(job.kind()).givenUp(session, job.parameters());
+        handlers.of(job.kind()).givenUp(job.parameters());
     }
 
-    void publishEnd(Session session, Job job) {
+    void publishEnd(Job job) {
         events.publish(
-                session,
                 new JobEnded(job.id(), job.kind(), job.subject(), job.state() == Job.State.FAILED, job.createdBy()));
     }
 

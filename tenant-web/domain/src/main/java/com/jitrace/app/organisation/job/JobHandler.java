@@ -2,7 +2,6 @@ package com.jitrace.app.organisation.job;
 
 import com.jitrace.chain.entry.CanonicalJson;
 import java.io.IOException;
-import org.hibernate.Session;
 
 /**
  * Executes jobs of one kind. Implementations are application-scoped beans and are found by their kind. A job can be started again from the beginning
@@ -24,5 +23,5 @@ public interface JobHandler {
     JobResult run(JobRun run) throws IOException, InterruptedException;
 
     /** Releases what the job reserved, for example a quota, in the transaction that marks it cancelled or failed. */
-    default void givenUp(Session session, CanonicalJson parameters) {}
+    default void givenUp(CanonicalJson parameters) {}
 }

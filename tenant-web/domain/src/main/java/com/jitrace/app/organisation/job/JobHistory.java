@@ -16,25 +16,20 @@ public class JobHistory {
     private final Jobs jobs;
     private final Databases databases;
     private final CurrentUser user;
+    private final JobRepository jobRepository;
 
     @Inject
-    JobHistory(Jobs jobs, Databases databases, CurrentUser user) {
+    JobHistory(Jobs jobs, Databases databases, CurrentUser user, JobRepository jobRepository) {
         this.jobs = jobs;
         this.databases = databases;
         this.user = user;
+        this.jobRepository = jobRepository;
     }
 
     /** The next {@link Jobs#ROWS_MAX} jobs that are older than this one, newest first; empty if the organisation has no such job. */
     public Optional<List<Job>> page(String beforeId) {
         return jobs.find(beforeId)
-                .map(last -> databases.of(
-                        user.required().organisation(),
-                        session -> session.createQuery(
-                                        "from Job j where j.createdAt < :at or (j.createdAt = :at and j.id > :id) order by j.createdAt desc, j.id",
-                                        Job.class)
-                                .setParameter("at", last.createdAt())
-                                .setParameter("id", last.id())
-                                .setMaxResults(Jobs.ROWS_MAX)
-                                .list()));
+                .map(last -> databases.inTransaction(
+                        user.required().organisation(), () -> jobRepository.after(last.createdAt(), last.id())));
     }
 }

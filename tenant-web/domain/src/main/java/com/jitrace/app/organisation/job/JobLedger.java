@@ -7,13 +7,10 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.hibernate.Session;
 
 /** Stores the steps of running jobs, each in one transaction on the organisation's database. */
 @ApplicationScoped
@@ -32,14 +29,17 @@ public class JobLedger {
     private final WebNode node;
     private final JobEndings endings;
     private final Ids ids;
+    private final JobRepository jobRepository;
 
     @Inject
-    JobLedger(Databases databases, Clock clock, WebNode node, JobEndings endings, Ids ids) {
+    JobLedger(
+            Databases databases, Clock clock, WebNode node, JobEndings endings, Ids ids, JobRepository jobRepository) {
         this.databases = databases;
         this.clock = clock;
         this.node = node;
         this.endings = endings;
         this.ids = ids;
+        this.jobRepository = jobRepository;
     }
 
     /**
@@ -48,34 +48,27 @@ public class JobLedger {
      * @param justStarted whether this node has started no job yet; leases in its name are then from before the restart
      */
     boolean resume(OrganisationId organisation, boolean justStarted) {
-        return databases.of(organisation, session -> {
-            for (String id : inState(session, Job.State.RUNNING)) {
+        return databases.inTransaction(organisation, () -> {
+            for (String id : jobRepository.inState(Job.State.RUNNING)) {
                 // the lock reads the latest version of the row, which another node may have changed
-                Job job = session.find(Job.class, id, LockModeType.PESSIMISTIC_WRITE);
+                Job job = jobRepository.lock(id).orElseThrow();
                 if (job.isLeft(node, justStarted, clock.millis())) {
-                    waitAgain(session, organisation, job);
+                    waitAgain(organisation, job);
                 }
             }
-            session.flush();
-            return !inState(session, Job.State.WAITING).isEmpty();
+            jobRepository.flush();
+            return !jobRepository.inState(Job.State.WAITING).isEmpty();
         });
     }
 
-    private void waitAgain(Session session, OrganisationId organisation, Job job) {
+    private void waitAgain(OrganisationId organisation, Job job) {
         if (job.isCancelAsked()) {
-            endings.end(session, organisation, job, stored -> stored.cancelled(clock.millis()));
+            endings.end(organisation, job, stored -> stored.cancelled(clock.millis()));
         } else if (job.starts() >= STARTS_MAX) {
-            endings.end(session, organisation, job, stored -> stored.failed("job.gave-up", "", clock.millis()));
+            endings.end(organisation, job, stored -> stored.failed("job.gave-up", "", clock.millis()));
         } else {
             job.waitsAgain();
         }
-    }
-
-    private static List<String> inState(Session session, Job.State state) {
-        return session.createQuery(
-                        "select j.id from Job j where j.state = :state order by j.createdAt, j.id", String.class)
-                .setParameter("state", state)
-                .list();
     }
 
     /**
@@ -83,17 +76,10 @@ public class JobLedger {
      * lock on all waiting jobs would block transactions that add new ones.
      */
     Optional<Job> take(OrganisationId organisation) {
-        return databases.of(
+        return databases.inTransaction(
                 organisation,
-                session -> session
-                        .createQuery(
-                                "select j.id from Job j where j.state = :waiting order by j.createdAt, j.id",
-                                String.class)
-                        .setParameter("waiting", Job.State.WAITING)
-                        .setMaxResults(1)
-                        .list()
-                        .stream()
-                        .map(id -> session.find(Job.class, id, LockModeType.PESSIMISTIC_WRITE))
+                () -> jobRepository.waitingIds().stream()
+                        .map(id -> jobRepository.lock(id).orElse(null))
                         .filter(job -> job.state() == Job.State.WAITING)
                         .map(job -> begun(organisation, job))
                         .findFirst());
@@ -108,8 +94,8 @@ public class JobLedger {
 
     /** Stores the progress and renews the lease; false when the job was cancelled or another node has taken it over. */
     boolean progress(OrganisationId organisation, Job run, long done, long total) {
-        return databases.of(organisation, session -> {
-            Optional<Job> job = same(session, run).filter(stored -> !stored.isCancelAsked());
+        return databases.inTransaction(organisation, () -> {
+            Optional<Job> job = jobRepository.lockOfRun(run).filter(stored -> !stored.isCancelAsked());
             job.ifPresent(stored -> {
                 stored.progressed(done, total);
                 stored.leasedBy(node, WorkKind.JOBS.leaseEnd(clock.millis()));
@@ -124,14 +110,14 @@ public class JobLedger {
         boolean secret = ending.file().map(JobResult.ResultFile::secret).orElse(false);
         long until =
                 now + ending.kept().orElse(secret ? SECRET_KEPT : RESULT_KEPT).toMillis();
-        return databases.of(organisation, session -> {
-            Optional<Job> job = same(session, run);
+        return databases.inTransaction(organisation, () -> {
+            Optional<Job> job = jobRepository.lockOfRun(run);
             job.ifPresent(stored -> {
                 if (ending.file().isEmpty()) {
                     endings.dropFile(organisation, stored);
                 }
                 stored.finished(ending, now, until);
-                endings.publishEnd(session, stored);
+                endings.publishEnd(stored);
             });
             return job.isPresent();
         });
@@ -148,28 +134,17 @@ public class JobLedger {
     }
 
     private boolean end(OrganisationId organisation, Job run, Consumer<Job> as) {
-        return databases.of(organisation, session -> {
-            Optional<Job> job = same(session, run);
-            job.ifPresent(stored -> endings.end(session, organisation, stored, as));
+        return databases.inTransaction(organisation, () -> {
+            Optional<Job> job = jobRepository.lockOfRun(run);
+            job.ifPresent(stored -> endings.end(organisation, stored, as));
             return job.isPresent();
         });
     }
 
-    /** The locked row, if it is still at this start of the job. */
-    private static Optional<Job> same(Session session, Job run) {
-        return Optional.ofNullable(session.find(Job.class, run.id(), LockModeType.PESSIMISTIC_WRITE))
-                .filter(stored -> stored.isStartOf(run));
-    }
-
     /** Deletes the organisation's expired results. */
     void sweep(OrganisationId organisation) {
-        databases.of(organisation, session -> {
-            session.createQuery(
-                            "from Job j where j.resultUntil > 0 and j.resultUntil < :now and j.resultFile is not null",
-                            Job.class)
-                    .setParameter("now", clock.millis())
-                    .list()
-                    .forEach(job -> endings.dropFile(organisation, job));
+        databases.inTransaction(organisation, () -> {
+            jobRepository.withExpiredResult(clock.millis()).forEach(job -> endings.dropFile(organisation, job));
             return true;
         });
     }

@@ -3,10 +3,8 @@ package com.jitrace.app.organisation.job;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.CanonicalJson;
-import jakarta.persistence.LockModeType;
 import java.nio.file.Path;
 import java.time.Clock;
-import org.hibernate.Session;
 
 /** A running job. Not thread-safe. */
 public final class JobRun {
@@ -25,9 +23,11 @@ public final class JobRun {
     private final Path file;
     private final Clock clock;
     private final Ledger ledger;
+    private final JobRepository jobRepository;
     private long writtenAt;
 
-    JobRun(Job job, SignedIn who, Path file, Clock clock, Ledger ledger) {
+    JobRun(JobRepository jobRepository, Job job, SignedIn who, Path file, Clock clock, Ledger ledger) {
+        this.jobRepository = jobRepository;
         this.job = job;
         this.who = who;
         this.file = file;
@@ -81,8 +81,8 @@ public final class JobRun {
      * Makes sure that the job can no longer be cancelled or taken over, until the transaction ends; throws {@link Stopped} when that has happened
      * already. Call it first in a transaction whose decision is final.
      */
-    public void passPointOfNoReturn(Session session) {
-        Job stored = session.find(Job.class, job.id(), LockModeType.PESSIMISTIC_WRITE);
+    public void passPointOfNoReturn() {
+        Job stored = jobRepository.lock(job.id()).orElse(null);
         if (stored == null || !stored.isStartOf(job) || stored.isCancelAsked()) {
             throw new Stopped("cancelled or taken over");
         }

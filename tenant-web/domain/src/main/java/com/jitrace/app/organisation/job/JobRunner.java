@@ -21,14 +21,22 @@ class JobRunner {
     private final JobHandlers handlers;
     private final JobOwners owners;
     private final Clock clock;
+    private final JobRepository jobRepository;
 
     @Inject
-    JobRunner(JobLedger ledger, JobFolder folder, JobHandlers handlers, JobOwners owners, Clock clock) {
+    JobRunner(
+            JobLedger ledger,
+            JobFolder folder,
+            JobHandlers handlers,
+            JobOwners owners,
+            Clock clock,
+            JobRepository jobRepository) {
         this.ledger = ledger;
         this.folder = folder;
         this.handlers = handlers;
         this.owners = owners;
         this.clock = clock;
+        this.jobRepository = jobRepository;
     }
 
     /** @param stopping whether the application stops; a job that fails then is started again after the restart */
@@ -41,6 +49,7 @@ class JobRunner {
     private void work(SignedIn who, Job job, BooleanSupplier stopping) {
         OrganisationId organisation = who.organisation();
         JobRun run = new JobRun(
+                jobRepository,
                 job,
                 who,
                 folder.file(organisation, String.valueOf(job.resultFile())),

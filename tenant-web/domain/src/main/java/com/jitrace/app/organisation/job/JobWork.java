@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.background.Turn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,24 +19,22 @@ class JobWork implements BackgroundWork, Chore {
     private final WorkRunner workRunner;
     private final JobLedger ledger;
     private final JobRunner runner;
+    private final JobRepository jobRepository;
 
     /** The organisations in which this process has taken back the jobs that ran on this node before its start. */
     private final Map<OrganisationId, Boolean> resumed = new ConcurrentHashMap<>();
 
     @Inject
-    JobWork(WorkRunner workRunner, JobLedger ledger, JobRunner runner) {
+    JobWork(WorkRunner workRunner, JobLedger ledger, JobRunner runner, JobRepository jobRepository) {
         this.workRunner = workRunner;
         this.ledger = ledger;
         this.runner = runner;
+        this.jobRepository = jobRepository;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> Sql.of(
-                        "SELECT IF(EXISTS (SELECT 1 FROM job WHERE state IN ('WAITING', 'RUNNING')), 0,"
-                                + " (SELECT COALESCE(MIN(result_until), ?) FROM job WHERE result_until > 0 AND result_file IS NOT NULL))",
-                        NEVER)
-                .number(session);
+        return look -> jobRepository.nextDueAt();
     }
 
     /** Finds the jobs that a restart or another node left, and deletes expired results. */

@@ -11,12 +11,10 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.hibernate.Session;
 
 /** Starts jobs, lists and cancels them, and gives out their files, each for the organisation to which they belong. */
 @ApplicationScoped
@@ -48,31 +46,39 @@ public class Jobs {
     private final JobFolder folder;
     private final JobHandlers works;
     private final SecurityLog log;
+    private final JobRepository jobRepository;
 
     @Inject
-    Jobs(UnitOfWork unitOfWork, WorkRunner runner, JobFolder folder, JobHandlers works, SecurityLog log) {
+    Jobs(
+            UnitOfWork unitOfWork,
+            WorkRunner runner,
+            JobFolder folder,
+            JobHandlers works,
+            SecurityLog log,
+            JobRepository jobRepository) {
         this.unitOfWork = unitOfWork;
         this.runner = runner;
         this.folder = folder;
         this.works = works;
         this.log = log;
+        this.jobRepository = jobRepository;
     }
 
     /** Adds a job in a transaction of its own. */
-    public Job start(JobRequest order) {
-        return unitOfWork.inOwnDatabase(session -> start(session, order));
+    public Job startInOwnTransaction(JobRequest order) {
+        return unitOfWork.inTransaction(() -> start(order));
     }
 
     /** Adds a job in the caller's transaction on the organisation's database; it starts after the commit. */
-    public Job start(Session session, JobRequest order) {
-        return startFor(session, unitOfWork.user(), order);
+    public Job start(JobRequest order) {
+        return startFor(unitOfWork.user(), order);
     }
 
     /** The same in the name of a user of the organisation in whose database the session works; the caller has checked the permission. */
-    public Job startFor(Session session, SignedIn who, JobRequest order) {
+    public Job startFor(SignedIn who, JobRequest order) {
         works.of(order.kind());
         Job job = new Job(unitOfWork.newId(), who, order, unitOfWork.now());
-        session.persist(job);
+        jobRepository.insert(job);
         runner.wakeAfterCommit(WorkKind.JOBS);
         return job;
     }
@@ -88,10 +94,7 @@ public class Jobs {
         Role.AUDITOR
     })
     public List<Job> newest() {
-        return unitOfWork.inOwnDatabase(
-                session -> session.createQuery("from Job j order by j.createdAt desc, j.id", Job.class)
-                        .setMaxResults(ROWS_MAX)
-                        .list());
+        return unitOfWork.inTransaction(() -> jobRepository.newest(ROWS_MAX));
     }
 
     @Allowed({
@@ -104,9 +107,7 @@ public class Jobs {
         Role.AUDITOR
     })
     public Optional<Job> find(String id) {
-        return ID.matcher(id).matches()
-                ? unitOfWork.inOwnDatabase(session -> Optional.ofNullable(session.find(Job.class, id)))
-                : Optional.empty();
+        return ID.matcher(id).matches() ? unitOfWork.inTransaction(() -> jobRepository.find(id)) : Optional.empty();
     }
 
     /** Whether this user can cancel it. */
@@ -120,19 +121,19 @@ public class Jobs {
         if (!ID.matcher(id).matches()) {
             return new NotFound();
         }
-        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
-            Job job = session.find(Job.class, id, LockModeType.PESSIMISTIC_WRITE);
+        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
+            Job job = jobRepository.lock(id).orElse(null);
             if (job == null) {
                 return new NotFound();
             }
             if (!isCancellableBy(job, who)) {
                 return new NotYours();
             }
-            return cancel(session, job);
+            return cancel(job);
         });
     }
 
-    private Cancelling cancel(Session session, Job job) {
+    private Cancelling cancel(Job job) {
         if (job.isOver()) {
             return new Over();
         }
@@ -141,7 +142,7 @@ public class Jobs {
             return new Stopping();
         }
         job.cancelled(unitOfWork.now());
-        works.of(job.kind()).givenUp(session, job.parameters());
+        works.of(job.kind()).givenUp(job.parameters());
         return new Cancelled();
     }
 
@@ -175,8 +176,8 @@ public class Jobs {
     }
 
     /** The same in the caller's transaction on the database of the job's organisation, which need not be the user's. */
-    public Optional<Readable> secret(Session session, OrganisationId organisation, String id) {
-        return Optional.ofNullable(session.find(Job.class, id)).flatMap(job -> readable(organisation, job));
+    public Optional<Readable> secret(OrganisationId organisation, String id) {
+        return jobRepository.find(id).flatMap(job -> readable(organisation, job));
     }
 
     private Optional<Readable> readable(Job job) {

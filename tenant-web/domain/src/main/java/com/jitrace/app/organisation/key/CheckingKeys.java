@@ -47,7 +47,7 @@ public class CheckingKeys {
     /** One organisation that is being moved, or whose server is down, must not take the web node out of service. */
     private boolean opens(OrganisationId organisation) {
         try {
-            return databases.of(organisation, session -> keyring.opens(session, organisation));
+            return databases.inTransaction(organisation, () -> keyring.opens(organisation));
         } catch (JDBCConnectionException e) {
             LOG.log(Level.FINE, "could not test the key-encryption key on one organisation; trying the next", e);
             example = Optional.empty();

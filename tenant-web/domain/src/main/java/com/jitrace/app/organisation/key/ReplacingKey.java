@@ -29,21 +29,19 @@ public class ReplacingKey {
     private static final DateTimeFormatter RETIRED =
             DateTimeFormatter.ofPattern("'.retired-'yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
-    /** A proposed brand has its keys before it is admitted. */
-    private static final Sql PROPOSED_BRANDS = Sql.of(
-            "SELECT JSON_UNQUOTE(JSON_EXTRACT(content, '$.organisation')) FROM proposal WHERE kind = 'BRAND' AND state IN ('OPEN', 'READY')");
-
     private final Databases databases;
     private final Keyring keyring;
     private final Sealing sealing;
     private final Clock clock;
+    private final KeyQueries keyQueries;
 
     @Inject
-    ReplacingKey(Databases databases, Keyring keyring, Sealing sealing, Clock clock) {
+    ReplacingKey(Databases databases, Keyring keyring, Sealing sealing, Clock clock, KeyQueries keyQueries) {
         this.databases = databases;
         this.keyring = keyring;
         this.sealing = sealing;
         this.clock = clock;
+        this.keyQueries = keyQueries;
     }
 
     /** Does nothing unless there is a file with the key's name and {@code .previous}. Throws {@link StartRefused} if it cannot finish. */
@@ -70,7 +68,7 @@ public class ReplacingKey {
     }
 
     List<OrganisationId> organisationsWithKeys() {
-        return Stream.of(Sql.of("SELECT id FROM organisation"), PROPOSED_BRANDS)
+        return Stream.of(Sql.of("SELECT id FROM organisation"), KeyQueries.PROPOSED_BRANDS)
                 .flatMap(query -> databases.readControl(query::texts).stream())
                 .distinct()
                 .map(OrganisationId::new)
@@ -81,8 +79,8 @@ public class ReplacingKey {
         for (int i = 0; i < organisations.size(); i++) {
             LOG.info("replacing the key: organisation " + (i + 1) + " of " + organisations.size());
             OrganisationId organisation = organisations.get(i);
-            databases.of(organisation, session -> {
-                keyring.rewrap(session, organisation, previous);
+            databases.inTransaction(organisation, () -> {
+                keyring.rewrap(organisation, previous);
                 return true;
             });
         }
@@ -90,7 +88,8 @@ public class ReplacingKey {
             Optional<String> reached = Optional.of("");
             while (reached.isPresent()) {
                 String after = reached.get();
-                reached = databases.control(control -> column.resealAfter(control, after, sealing, previous));
+                reached =
+                        databases.inControlTransaction(() -> keyQueries.resealAfter(column, after, sealing, previous));
             }
         }
     }

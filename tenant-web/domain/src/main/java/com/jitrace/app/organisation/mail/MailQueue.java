@@ -2,15 +2,12 @@ package com.jitrace.app.organisation.mail;
 
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.tenancy.Ids;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Takes letters in the caller's transaction on the control database, so that a link and its letter are stored together or not at all. */
 @ApplicationScoped
@@ -25,19 +22,20 @@ public class MailQueue {
     static final int HOURLY_LETTERS_MAX = 5;
 
     private static final int DAILY_AT_HOUR_UTC = 6;
-    private static final int ROWS_MAX = 50;
 
     private final MailSettings settings;
     private final Sealing sealing;
     private final Clock clock;
     private final Ids ids;
+    private final QueuedMailRepository queuedMailRepository;
 
     @Inject
-    MailQueue(MailSettings settings, Sealing sealing, Clock clock, Ids ids) {
+    MailQueue(MailSettings settings, Sealing sealing, Clock clock, Ids ids, QueuedMailRepository queuedMailRepository) {
         this.settings = settings;
         this.sealing = sealing;
         this.clock = clock;
         this.ids = ids;
+        this.queuedMailRepository = queuedMailRepository;
     }
 
     /** Whether this installation sends mail. */
@@ -46,21 +44,17 @@ public class MailQueue {
     }
 
     /** Key of a text that says why a person cannot have this letter sent now. */
-    public Optional<String> refusal(Session session, Recipient to, String kind) {
+    public Optional<String> refusal(Recipient to, String kind) {
         if (!isOpen()) {
             return Optional.of("mail.off");
         }
-        long lately = Sql.of(
-                        "SELECT COUNT(*) FROM queued_mail WHERE address = ? AND kind = ? AND created_at > ?",
-                        to.address(),
-                        kind,
-                        clock.millis() - Duration.ofHours(1).toMillis())
-                .number(session);
+        long lately = queuedMailRepository.countSince(
+                to.address(), kind, clock.millis() - Duration.ofHours(1).toMillis());
         return lately < HOURLY_LETTERS_MAX ? Optional.empty() : Optional.of("mail.too-many");
     }
 
-    public void add(Session session, String organisationId, Letter letter) {
-        addOnce(session, ids.next(), organisationId, letter, false);
+    public void add(String organisationId, Letter letter) {
+        addOnce(ids.next(), organisationId, letter, false);
     }
 
     /**
@@ -69,8 +63,8 @@ public class MailQueue {
      * @param id up to 64 hex digits
      * @param daily whether it waits for the recipient's daily letter
      */
-    public void addOnce(Session session, String id, String organisationId, Letter letter, boolean daily) {
-        if (isOpen() && session.find(QueuedMail.class, id) == null) {
+    public void addOnce(String id, String organisationId, Letter letter, boolean daily) {
+        if (isOpen() && queuedMailRepository.find(id).isEmpty()) {
             QueuedMail mail = new QueuedMail(id, organisationId, letter, sealing, clock.millis());
             if (daily) {
                 Duration hour = Duration.ofHours(DAILY_AT_HOUR_UTC);
@@ -80,17 +74,7 @@ public class MailQueue {
                         .plus(hour.plusDays(1))
                         .toEpochMilli());
             }
-            session.persist(mail);
+            queuedMailRepository.insert(mail);
         }
-    }
-
-    /** Letters of these organisations that bounced or wait after a failed attempt, newest first. */
-    public List<QueuedMail> undelivered(Session session, List<String> organisationIds) {
-        return session.createQuery(
-                        "from QueuedMail m where m.organisationId in (:ids) and m.fault <> '' order by m.createdAt desc",
-                        QueuedMail.class)
-                .setParameterList("ids", organisationIds)
-                .setMaxResults(ROWS_MAX)
-                .list();
     }
 }

@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.background.Turn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ControlTerm;
 import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.text.Texts;
@@ -14,7 +13,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.mail.MessagingException;
-import jakarta.persistence.LockModeType;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,7 +22,6 @@ import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Sends the letters that are due. Each web node does so; a letter is taken by one at a time. */
 @ApplicationScoped
@@ -40,15 +37,23 @@ public class SendingMail implements BackgroundWork {
     private final MailSettings settings;
     private final Sealing sealing;
     private final Clock clock;
+    private final QueuedMailRepository queuedMailRepository;
     private volatile long pausedUntil;
 
     @Inject
-    SendingMail(Databases databases, MailQueue queue, MailSettings settings, Sealing sealing, Clock clock) {
+    SendingMail(
+            Databases databases,
+            MailQueue queue,
+            MailSettings settings,
+            Sealing sealing,
+            Clock clock,
+            QueuedMailRepository queuedMailRepository) {
         this.databases = databases;
         this.queue = queue;
         this.settings = settings;
         this.sealing = sealing;
         this.clock = clock;
+        this.queuedMailRepository = queuedMailRepository;
     }
 
     @Produces
@@ -71,44 +76,30 @@ public class SendingMail implements BackgroundWork {
     public void round() {
         boolean more = queue.isOpen() && clock.millis() >= pausedUntil;
         for (int i = 0; more && i < ROUND_LETTERS_MAX && !Thread.currentThread().isInterrupted(); i++) {
-            more = databases.control(this::take).map(this::send).orElse(false);
+            more = databases.inControlTransaction(this::take).map(this::send).orElse(false);
         }
     }
 
-    private Optional<QueuedMail> take(Session session) {
-        due(session, QueuedMail.State.HELD).ifPresent(first -> merge(session, first));
-        Optional<QueuedMail> next = due(session, QueuedMail.State.WAITING);
+    private Optional<QueuedMail> take() {
+        due(QueuedMail.State.HELD).ifPresent(first -> merge(first));
+        Optional<QueuedMail> next = due(QueuedMail.State.WAITING);
         next.ifPresent(mail -> mail.attemptUntil(kind().leaseEnd(clock.millis())));
         return next;
     }
 
-    private Optional<QueuedMail> due(Session session, QueuedMail.State state) {
-        return session.createQuery(
-                        "from QueuedMail m where m.state = :state and m.dueAt <= :now order by m.dueAt",
-                        QueuedMail.class)
-                .setParameter("state", state)
-                .setParameter("now", clock.millis())
-                .setMaxResults(1)
-                .setLockMode(LockModeType.PESSIMISTIC_WRITE)
-                .uniqueResultOptional();
+    private Optional<QueuedMail> due(QueuedMail.State state) {
+        return queuedMailRepository.firstDue(state, clock.millis());
     }
 
     /** Makes one letter of all that was held for this recipient. */
-    private void merge(Session session, QueuedMail first) {
-        List<QueuedMail> held = session.createQuery(
-                        "from QueuedMail m where m.state = :held and m.address = :address and m.organisationId = :organisation order by m.createdAt",
-                        QueuedMail.class)
-                .setParameter("held", QueuedMail.State.HELD)
-                .setParameter("address", first.address())
-                .setParameter("organisation", first.organisationId())
-                .list();
+    private void merge(QueuedMail first) {
+        List<QueuedMail> held = queuedMailRepository.heldFor(first.address(), first.organisationId());
         Recipient to = first.letter(sealing).to();
         Stream<String> lines = held.stream()
                 .limit(DAILY_LINES_MAX)
                 .map(one -> one.letter(sealing).paragraphs().getFirst());
         String count = Texts.in(to.language()).say("letter.daily.text", held.size());
         queue.add(
-                session,
                 first.organisationId(),
                 new Letter(
                         to,
@@ -146,8 +137,8 @@ public class SendingMail implements BackgroundWork {
     }
 
     private void change(QueuedMail mail, Consumer<QueuedMail> change) {
-        databases.control(session -> {
-            change.accept(session.find(QueuedMail.class, mail.id()));
+        databases.inControlTransaction(() -> {
+            change.accept(queuedMailRepository.find(mail.id()).orElse(null));
             return true;
         });
     }
@@ -162,12 +153,6 @@ public class SendingMail implements BackgroundWork {
 
     public Backlog backlog() {
         long now = clock.millis();
-        return databases.readControl(session -> Sql.of(
-                        "SELECT COUNT(*), COALESCE(MIN(created_at), ?), COALESCE((SELECT fault FROM queued_mail WHERE state = 'WAITING' AND fault <> '' ORDER BY created_at LIMIT 1), '') FROM queued_mail WHERE state = 'WAITING'",
-                        now)
-                .list(
-                        session,
-                        row -> new Backlog(row.getLong(1), Duration.ofMillis(now - row.getLong(2)), row.getString(3)))
-                .getFirst());
+        return databases.readOnlyControl(() -> queuedMailRepository.backlog(now));
     }
 }

@@ -2,18 +2,17 @@ package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Mailbox;
+import com.jitrace.app.organisation.account.MailboxRepository;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.mail.Letter;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import org.hibernate.Session;
 
 /**
  * Turns notifications into e-mails as their recipients chose. The two are in different databases, so an e-mail is named after its notification and
@@ -26,41 +25,39 @@ public class MailingNotifications implements Chore {
     private final Databases databases;
     private final Accounts accounts;
     private final MailQueue mail;
+    private final MailboxRepository mailboxRepository;
+    private final NotificationRepository notificationRepository;
 
     @Inject
-    MailingNotifications(Databases databases, Accounts accounts, MailQueue mail) {
+    MailingNotifications(
+            Databases databases,
+            Accounts accounts,
+            MailQueue mail,
+            MailboxRepository mailboxRepository,
+            NotificationRepository notificationRepository) {
         this.databases = databases;
         this.accounts = accounts;
         this.mail = mail;
+        this.mailboxRepository = mailboxRepository;
+        this.notificationRepository = notificationRepository;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) ->
-                Sql.of("SELECT EXISTS (SELECT 1 FROM notice WHERE to_mail = 1)").number(session) == 1
-                        ? look.now()
-                        : NEVER;
+        return look -> notificationRepository.hasAnyToMail() ? look.now() : NEVER;
     }
 
     @Override
     public void run(OrganisationId organisation) {
-        List<Notification> fresh = databases.of(
-                organisation,
-                session -> session.createQuery(
-                                "from Notification n where n.toMail = 1 order by n.id", Notification.class)
-                        .setMaxResults(ROUND_ROWS_MAX)
-                        .list());
+        List<Notification> fresh =
+                databases.inTransaction(organisation, () -> notificationRepository.toMail(ROUND_ROWS_MAX));
         for (Notification one : fresh) {
             List<String> readers = readers(organisation, one);
-            databases.control(session -> {
-                readers.forEach(reader -> add(session, organisation, one, reader));
+            databases.inControlTransaction(() -> {
+                readers.forEach(reader -> add(organisation, one, reader));
                 return true;
             });
-            databases.of(
-                    organisation,
-                    session -> session.createMutationQuery("update Notification n set n.toMail = 0 where n.id = :id")
-                            .setParameter("id", one.id())
-                            .executeUpdate());
+            databases.inTransaction(organisation, () -> notificationRepository.markMailed(one.id()));
         }
     }
 
@@ -73,15 +70,14 @@ public class MailingNotifications implements Chore {
                         .toList();
     }
 
-    private void add(Session session, OrganisationId organisation, Notification one, String reader) {
-        Mailbox box = Mailbox.of(session, reader);
+    private void add(OrganisationId organisation, Notification one, String reader) {
+        Mailbox box = mailboxRepository.findOrNew(reader);
         Mailbox.Pace pace = box.pace(one.topic());
         box.recipient().filter(to -> pace != Mailbox.Pace.NEVER).ifPresent(to -> {
             Texts texts = Texts.in(to.language());
             Letter letter = new Letter(
                     to, one.topic().name(), one.link(), List.of(one.sentence(texts), texts.say("letter.why")));
             mail.addOnce(
-                    session,
                     Secrets.sha256(reader + " " + one.id() + " " + one.toldAt()),
                     organisation.value(),
                     letter,

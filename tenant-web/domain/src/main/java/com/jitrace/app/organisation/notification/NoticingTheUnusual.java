@@ -3,28 +3,24 @@ package com.jitrace.app.organisation.notification;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityEventRepository;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.grantor.UnconfirmedAccess;
-import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Notifies people of entries in the security log that may mean an intruder: a new administrator, a password link, a sign-in from a new net, many exports, changed factors, an announced end. */
 @ApplicationScoped
 class NoticingTheUnusual implements Subscriber {
     private static final int HOURLY_EXPORTS = 20;
-    private static final int SIGN_INS_COMPARED_MAX = 200;
+
     private static final Set<SecurityEvent.Kind> OF_FACTORS =
             Set.of(SecurityEvent.Kind.FACTOR_ADDED, SecurityEvent.Kind.FACTOR_REMOVED, SecurityEvent.Kind.RECOVERED);
 
@@ -40,15 +36,25 @@ class NoticingTheUnusual implements Subscriber {
     private final Notifying notifying;
     private final UnconfirmedAccess unconfirmed;
     private final Events events;
+    private final SecurityEventRepository securityEventRepository;
+    private final NotificationQueries notificationQueries;
 
     @Inject
     NoticingTheUnusual(
-            Databases databases, Accounts accounts, Notifying notifying, UnconfirmedAccess unconfirmed, Events events) {
+            Databases databases,
+            Accounts accounts,
+            Notifying notifying,
+            UnconfirmedAccess unconfirmed,
+            Events events,
+            SecurityEventRepository securityEventRepository,
+            NotificationQueries notificationQueries) {
         this.databases = databases;
         this.accounts = accounts;
         this.notifying = notifying;
         this.unconfirmed = unconfirmed;
         this.events = events;
+        this.securityEventRepository = securityEventRepository;
+        this.notificationQueries = notificationQueries;
     }
 
     @Override
@@ -74,7 +80,7 @@ class NoticingTheUnusual implements Subscriber {
         }
         long id = event.as(SecurityLog.EntryWritten.class).entry();
         databases
-                .of(organisation, session -> Optional.ofNullable(session.find(SecurityEvent.class, id)))
+                .inTransaction(organisation, () -> securityEventRepository.find(id))
                 .ifPresent(entry -> notice(organisation, event, entry));
         return Result.DONE;
     }
@@ -83,7 +89,8 @@ class NoticingTheUnusual implements Subscriber {
         if (entry.kind() == SecurityEvent.Kind.ADMINISTRATOR) {
             notifyAdministrators(organisation, event, entry, "security.administrator", entry.subject());
         } else if (entry.kind() == SecurityEvent.Kind.EXPORT
-                && databases.of(organisation, session -> exportsInAnHour(session, entry)) == HOURLY_EXPORTS) {
+                && databases.inTransaction(organisation, () -> securityEventRepository.exportsInAnHour(entry))
+                        == HOURLY_EXPORTS) {
             notifyAdministrators(organisation, event, entry, "security.exports", entry.who());
         } else if (entry.kind() == SecurityEvent.Kind.PROVIDER_SET) {
             notifyAdministrators(organisation, event, entry, "security.provider", entry.subject());
@@ -104,7 +111,7 @@ class NoticingTheUnusual implements Subscriber {
                     event,
                     new NewNotification("security.factor", entry.address(), "/console/factors.xhtml"));
         } else if (entry.kind() == SecurityEvent.Kind.SIGN_IN
-                && databases.of(organisation, session -> isFromNewNet(session, entry))) {
+                && databases.inTransaction(organisation, () -> notificationQueries.isFromNewNet(entry))) {
             notifying.accounts(
                     organisation,
                     List.of(entry.accountId()),
@@ -129,36 +136,12 @@ class NoticingTheUnusual implements Subscriber {
 
     private void warnOfUnconfirmed(OrganisationId organisation) {
         for (UnconfirmedAccess.Lapse lapse : unconfirmed.of(organisation)) {
-            databases.of(organisation, session -> {
-                events.publish(
-                        session,
-                        new AccessWarning(
-                                lapse.notification(),
-                                "",
-                                lapse.page(),
-                                lapse.grantor().toString()));
+            databases.inTransaction(organisation, () -> {
+                events.publish(new AccessWarning(
+                        lapse.notification(), "", lapse.page(), lapse.grantor().toString()));
                 return true;
             });
         }
-    }
-
-    private static long exportsInAnHour(Session session, SecurityEvent entry) {
-        return Sql.of(
-                        "SELECT COUNT(*) FROM security_event WHERE account_id = ? AND kind = 'EXPORT' AND at > ? AND id <= ?",
-                        entry.accountId(),
-                        entry.at() - Duration.ofHours(1).toMillis(),
-                        entry.id())
-                .number(session);
-    }
-
-    private static boolean isFromNewNet(Session session, SecurityEvent entry) {
-        List<String> known = Sql.of(
-                        "SELECT address FROM security_event WHERE account_id = ? AND kind = 'SIGN_IN' AND address <> '' AND id < ? ORDER BY at DESC LIMIT ?",
-                        entry.accountId(),
-                        entry.id(),
-                        SIGN_INS_COMPARED_MAX)
-                .list(session, row -> new Caller(row.getString(1)).net());
-        return !known.isEmpty() && !known.contains(new Caller(entry.address()).net());
     }
 
     private void notifyAdministrators(

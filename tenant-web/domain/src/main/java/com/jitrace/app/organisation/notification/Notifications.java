@@ -7,7 +7,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
-import org.hibernate.Session;
 
 /** Reads the signed-in user's notifications. */
 @ApplicationScoped
@@ -17,12 +16,14 @@ public class Notifications {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
+    private final NotificationRepository notificationRepository;
 
     @Inject
-    Notifications(Databases databases, CurrentUser user, Clock clock) {
+    Notifications(Databases databases, CurrentUser user, Clock clock, NotificationRepository notificationRepository) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
+        this.notificationRepository = notificationRepository;
     }
 
     /** The signed-in user's unseen notifications, newest first; at most 50. */
@@ -33,24 +34,14 @@ public class Notifications {
     /** The same among those with a smaller id. */
     public List<Notification> unseenBefore(long id) {
         SignedIn who = user.required();
-        return databases.of(who.organisation(), session -> unseen(session, who, id - 1));
-    }
-
-    private static List<Notification> unseen(Session session, SignedIn who, long upTo) {
-        return session.createQuery(
-                        "from Notification n where n.accountId = :account and n.seenAt = 0 and n.id <= :upTo order by n.id desc",
-                        Notification.class)
-                .setParameter("account", who.accountId())
-                .setParameter("upTo", upTo)
-                .setMaxResults(ROWS_MAX)
-                .list();
+        return databases.inTransaction(who.organisation(), () -> notificationRepository.unseen(who, id - 1));
     }
 
     /** Marks the signed-in user's notifications up to and including this id as seen; at most the newest 50 of them. */
     public void seen(long upTo) {
         SignedIn who = user.required();
-        databases.of(who.organisation(), session -> {
-            unseen(session, who, upTo).forEach(notice -> notice.seen(clock.millis()));
+        databases.inTransaction(who.organisation(), () -> {
+            notificationRepository.unseen(who, upTo).forEach(notice -> notice.seen(clock.millis()));
             return true;
         });
     }

@@ -7,7 +7,6 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -27,6 +26,7 @@ public class Notifying {
     private final Clock clock;
     private final Organisations organisations;
     private final List<NotificationListener> listeners;
+    private final NotificationRepository notificationRepository;
 
     @Inject
     Notifying(
@@ -34,12 +34,14 @@ public class Notifying {
             Accounts accounts,
             Clock clock,
             Organisations organisations,
-            @Any Instance<NotificationListener> listeners) {
+            @Any Instance<NotificationListener> listeners,
+            NotificationRepository notificationRepository) {
         this.listeners = listeners.stream().toList();
         this.databases = databases;
         this.accounts = accounts;
         this.clock = clock;
         this.organisations = organisations;
+        this.notificationRepository = notificationRepository;
     }
 
     public void accounts(
@@ -133,14 +135,13 @@ public class Notifying {
             Function<String, Notification> notification,
             Optional<NewNotification> forGroup) {
         String source = Secrets.sha256(event.type() + " " + event.key());
-        databases.of(organisation, session -> {
-            List<String> notified = Sql.of("SELECT account_id FROM notice WHERE source = ?", source)
-                    .texts(session);
+        databases.inTransaction(organisation, () -> {
+            List<String> notified = notificationRepository.recipientsOf(source);
             List<String> others = accountIds.stream()
                     .filter(account -> !notified.contains(account))
                     .toList();
-            others.forEach(
-                    account -> session.persist(notification.apply(account).from(source)));
+            others.forEach(account ->
+                    notificationRepository.insert(notification.apply(account).from(source)));
             if (accountIds.isEmpty() || !others.isEmpty()) {
                 forGroup.ifPresent(news -> NotificationTopic.of(news.kind())
                         .ifPresent(topic -> listeners.forEach(listener -> listener.notified(topic, news, source))));

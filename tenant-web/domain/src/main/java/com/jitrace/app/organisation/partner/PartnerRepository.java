@@ -31,17 +31,18 @@ public class PartnerRepository {
 
     private final Session session;
     private final QueryCache cache;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
-    PartnerRepository(Session session, QueryCache cache) {
+    PartnerRepository(Session session, QueryCache cache, PartnershipRepository partnershipRepository) {
         this.session = session;
         this.cache = cache;
+        this.partnershipRepository = partnershipRepository;
     }
 
     /** From the cache, unless a transaction is open. */
     public PartnerDirectory directory() {
         return cache.get(
-                session,
                 DIRECTORY,
                 List.of(),
                 () -> new PartnerDirectory(Sql.of(
@@ -54,7 +55,7 @@ public class PartnerRepository {
 
     /** Without the cache, so also for a partner that another web node has just added. */
     public boolean has(String party) {
-        return new PartnershipRepository(session).name(party).isPresent();
+        return partnershipRepository.name(party).isPresent();
     }
 
     /** Makes other changes of the directory wait until the transaction ends. Call it before the transaction's first read. */

@@ -1,10 +1,10 @@
 package com.jitrace.app.organisation.partner;
 
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -12,11 +12,8 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** A brand's directory of its partners. */
 @ApplicationScoped
@@ -43,14 +40,20 @@ public class Partners {
     private final Organisations organisations;
     private final Partnerships partnerships;
     private final PartnerRepository repository;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
     Partners(
-            Databases databases, Organisations organisations, Partnerships partnerships, PartnerRepository repository) {
+            Databases databases,
+            Organisations organisations,
+            Partnerships partnerships,
+            PartnerRepository repository,
+            PartnershipRepository partnershipRepository) {
         this.repository = repository;
         this.partnerships = partnerships;
         this.databases = databases;
         this.organisations = organisations;
+        this.partnershipRepository = partnershipRepository;
     }
 
     /** Another web node's changes show within a second. */
@@ -67,16 +70,6 @@ public class Partners {
         return databases.readOnly(brand, () -> repository.has(party));
     }
 
-    public Set<String> ids(Session session) {
-        return session.createQuery("select p.partyId from Partner p", String.class).stream()
-                .collect(Collectors.toSet());
-    }
-
-    /** The partner's name, if the party is in this directory. */
-    public Optional<String> name(Session session, String partyId) {
-        return Optional.ofNullable(session.find(Partner.class, partyId)).map(Partner::name);
-    }
-
     /**
      * The partners to which an organisation can ship a brand's goods: those that the brand lets it see. Empty for organisations that are no partner
      * of the brand.
@@ -86,10 +79,10 @@ public class Partners {
         if (own.isEmpty()) {
             return List.of();
         }
-        return databases.of(
+        return databases.inTransaction(
                 brand,
-                session -> seen(session, own.get().id()).stream()
-                        .flatMap(id -> Optional.ofNullable(session.find(Partner.class, id)).stream())
+                () -> partnershipRepository.seen(own.get().id()).stream()
+                        .flatMap(id -> partnershipRepository.findPartner(id).stream())
                         .map(found -> new Addressee(found.partyId(), found.name()))
                         .sorted(Comparator.comparing(Addressee::name))
                         .toList());
@@ -168,7 +161,7 @@ public class Partners {
     /** Whether goods may go from one party to another: within one brand, and between two of its partners only if one sees the other. */
     public boolean mayShip(Party from, String toParty) {
         OrganisationId brand = from.tenant();
-        Optional<Party> to = organisations.partyById(Sql.ascii(toParty));
+        Optional<Party> to = organisations.partyById(AsciiColumn.searchValue(toParty));
         // a listed partner has no row among the platform's parties
         boolean ofBrand = to.map(found -> found.tenant().equals(brand) && !organisations.hasEnded(found.organisation()))
                 .orElseGet(() -> isPartner(brand, toParty));
@@ -177,10 +170,10 @@ public class Partners {
                         || to.filter(found -> found.organisation().equals(brand))
                                 .isPresent()
                         || toParty.equals(from.id())
-                        || databases.of(
+                        || databases.inTransaction(
                                 brand,
-                                session -> seen(session, from.id()).contains(toParty)
-                                        || seen(session, toParty).contains(from.id())));
+                                () -> partnershipRepository.seen(from.id()).contains(toParty)
+                                        || partnershipRepository.seen(toParty).contains(from.id())));
     }
 
     public boolean hasEnded(String party) {
@@ -198,17 +191,6 @@ public class Partners {
                         .partyById(toParty)
                         .map(partnerships::lasts)
                         .orElseGet(() -> isPartner(from.tenant(), toParty) && !partnerships.hasEnded(toParty));
-    }
-
-    /** The parties that a partner can see as addressees: those that the brand chose, the one above it and those below it. */
-    public Set<String> seen(Session session, String partyId) {
-        return Set.copyOf(Sql.of(
-                        "SELECT sees_party_id FROM partner_addressee WHERE party_id = ? UNION SELECT party_id FROM partner WHERE parent = ?"
-                                + " UNION SELECT parent FROM partner WHERE party_id = ? AND parent <> ''",
-                        partyId,
-                        partyId,
-                        partyId)
-                .texts(session));
     }
 
     /** @param parent the party of the partner that admitted it, or "" */

@@ -1,13 +1,46 @@
 package com.jitrace.app.organisation.partner;
 
+import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** What a brand's directory says about its partners, in the caller's transaction on its database. */
-public record PartnershipRepository(Session session) {
+@Dependent
+public class PartnershipRepository {
+    /** @param neverAccepted false for a former partner, also while it has a new offer */
+    record StoredState(PartnershipState state, boolean neverAccepted) {
+        static final StoredState NEW = new StoredState(PartnershipState.OFFERED, true);
+
+        boolean isDeclined() {
+            return state == PartnershipState.ENDED && neverAccepted;
+        }
+
+        boolean isWithin(PartyScope scope) {
+            return switch (scope) {
+                case ACTIVE -> state == PartnershipState.ACTIVE;
+                case ACTIVE_OR_OFFERED -> state != PartnershipState.ENDED;
+                case ACTIVE_OR_FORMER -> !neverAccepted;
+                case NOT_DECLINED -> !isDeclined();
+                case ANY -> true;
+            };
+        }
+    }
+
+    private final Session session;
+
+    @Inject
+    PartnershipRepository(Session session) {
+        this.session = session;
+    }
+
     /** The parties that the brand has called silent, or for which this condition on {@code p.party_id} is false. */
     public static Sql silentUnless(Sql records) {
         return Sql.of("SELECT p.party_id FROM partner p WHERE (p.silent OR NOT ?)", records);
@@ -43,5 +76,96 @@ public record PartnershipRepository(Session session) {
     public void setReadsCodes(Collection<String> parties, boolean reads) {
         Sql.of("UPDATE partner SET reads_codes = ? WHERE party_id IN (?)", reads, parties)
                 .execute(session);
+    }
+
+    public Set<String> ids() {
+        return session.createQuery("select p.partyId from Partner p", String.class).stream()
+                .collect(Collectors.toSet());
+    }
+
+    /** The partner's name, if the party is in this directory. */
+    public Optional<String> nameOf(String partyId) {
+        return Optional.ofNullable(session.find(Partner.class, partyId)).map(Partner::name);
+    }
+
+    /** The parties that a partner can see as addressees: those that the brand chose, the one above it and those below it. */
+    Set<String> seen(String partyId) {
+        return Set.copyOf(Sql.of(
+                        "SELECT sees_party_id FROM partner_addressee WHERE party_id = ? UNION SELECT party_id FROM partner WHERE parent = ?"
+                                + " UNION SELECT parent FROM partner WHERE party_id = ? AND parent <> ''",
+                        partyId,
+                        partyId,
+                        partyId)
+                .texts(session));
+    }
+
+    boolean storeState(String party, PartnershipState state) {
+        boolean unaccepted = state != PartnershipState.ACTIVE;
+        Sql.of(
+                        "INSERT INTO partnership (party_id, state, never_accepted) VALUES (?) ON DUPLICATE KEY UPDATE state = ?, never_accepted = never_accepted AND ?",
+                        List.of(party, state.name(), unaccepted),
+                        state.name(),
+                        unaccepted)
+                .execute(session);
+        return true;
+    }
+
+    /** "" for the organisation itself. */
+    public String partnerName(Object party) {
+        return String.join(
+                "", Sql.of("SELECT name FROM partner WHERE party_id = ?", party).texts(session));
+    }
+
+    public Optional<String> findId(String addressee, String custodian) {
+        return Sql.of("SELECT party_id FROM partner WHERE party_id = ?", addressee.isEmpty() ? custodian : addressee)
+                .texts(session)
+                .stream()
+                .findFirst();
+    }
+
+    public List<String> matchingIds(String party) {
+        return Sql.of("SELECT party_id FROM partner WHERE party_id = ?", Sql.ascii(party))
+                .texts(session);
+    }
+
+    public void deleteVisiblePartners(String partyId) {
+        session.createMutationQuery("delete from VisiblePartner v where v.id.partyId = :party")
+                .setParameter("party", partyId)
+                .executeUpdate();
+    }
+
+    public void insert(VisiblePartner visiblePartner) {
+        session.persist(visiblePartner);
+    }
+
+    public List<Object[]> visiblePartnerNames() {
+        return session.createQuery(
+                        "select p.name, o.name from VisiblePartner v, Partner p, Partner o where p.partyId = v.id.partyId"
+                                + " and o.partyId = v.id.seesPartyId order by p.name, o.name",
+                        Object[].class)
+                .list();
+    }
+
+    Optional<Partner> findPartner(String id) {
+        return Optional.ofNullable(session.find(Partner.class, id));
+    }
+
+    List<Map.Entry<String, StoredState>> states(List<String> parties) {
+        return Sql.of("SELECT party_id, state, never_accepted FROM partnership WHERE party_id IN (?)", parties)
+                .list(
+                        session,
+                        row -> Map.entry(
+                                row.getString(1),
+                                new StoredState(PartnershipState.valueOf(row.getString(2)), row.getBoolean(3))));
+    }
+
+    void markAccepted(String partyId) {
+        Sql.of("UPDATE partnership SET never_accepted = FALSE WHERE party_id = ?", partyId)
+                .execute(session);
+    }
+
+    List<String> lockState(String partyId) {
+        return Sql.of("SELECT state FROM partnership WHERE party_id = ? FOR UPDATE", partyId)
+                .texts(session);
     }
 }

@@ -3,6 +3,7 @@ package com.jitrace.app.organisation.partner;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -11,7 +12,6 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyFilter;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -20,31 +20,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Says for which brands an organisation works now. A party alone gives no access, because it stays for the history. Call it outside transactions. */
 @ApplicationScoped
 public class Partnerships implements PartyFilter {
-    private static final QueryCache.Query<Map<String, StoredState>> STATES = new QueryCache.Query<>("partnership");
-
-    /** @param neverAccepted false for a former partner, also while it has a new offer */
-    private record StoredState(PartnershipState state, boolean neverAccepted) {
-        static final StoredState NEW = new StoredState(PartnershipState.OFFERED, true);
-
-        boolean isDeclined() {
-            return state == PartnershipState.ENDED && neverAccepted;
-        }
-
-        boolean isWithin(PartyScope scope) {
-            return switch (scope) {
-                case ACTIVE -> state == PartnershipState.ACTIVE;
-                case ACTIVE_OR_OFFERED -> state != PartnershipState.ENDED;
-                case ACTIVE_OR_FORMER -> !neverAccepted;
-                case NOT_DECLINED -> !isDeclined();
-                case ANY -> true;
-            };
-        }
-    }
+    private static final QueryCache.Query<Map<String, PartnershipRepository.StoredState>> STATES =
+            new QueryCache.Query<>("partnership");
 
     private final Databases databases;
     private final Ids ids;
@@ -52,6 +33,7 @@ public class Partnerships implements PartyFilter {
     private final Accounts accounts;
     private final QueryCache cache;
     private final Events events;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
     Partnerships(
@@ -60,13 +42,15 @@ public class Partnerships implements PartyFilter {
             Organisations organisations,
             Accounts accounts,
             QueryCache cache,
-            Events events) {
+            Events events,
+            PartnershipRepository partnershipRepository) {
         this.databases = databases;
         this.ids = ids;
         this.organisations = organisations;
         this.accounts = accounts;
         this.cache = cache;
         this.events = events;
+        this.partnershipRepository = partnershipRepository;
     }
 
     @Override
@@ -78,10 +62,11 @@ public class Partnerships implements PartyFilter {
         if (ofOthers.isEmpty()) {
             return parties;
         }
-        Map<String, StoredState> stored = databases.readControl(session -> stored(session, ofOthers));
+        Map<String, PartnershipRepository.StoredState> stored = databases.readOnlyControl(() -> stored(ofOthers));
         return parties.stream()
                 .filter(party -> !ofOthers.contains(party.id())
-                        || stored.getOrDefault(party.id(), StoredState.NEW).isWithin(scope))
+                        || stored.getOrDefault(party.id(), PartnershipRepository.StoredState.NEW)
+                                .isWithin(scope))
                 .toList();
     }
 
@@ -114,8 +99,8 @@ public class Partnerships implements PartyFilter {
     /** The same by the id of its party. */
     public PartnershipState newestState(String party) {
         return databases
-                .control(session -> stored(session, List.of(party)))
-                .getOrDefault(party, StoredState.NEW)
+                .inControlTransaction(() -> stored(List.of(party)))
+                .getOrDefault(party, PartnershipRepository.StoredState.NEW)
                 .state();
     }
 
@@ -126,28 +111,22 @@ public class Partnerships implements PartyFilter {
 
     /** Those of many partners' parties, in one query. A listed partner that has never ended reads as offered. */
     public Function<String, PartnershipState> states(List<String> parties) {
-        Map<String, StoredState> stored = databases.readControl(session -> stored(session, parties));
-        return party -> stored.getOrDefault(party, StoredState.NEW).state();
+        Map<String, PartnershipRepository.StoredState> stored = databases.readOnlyControl(() -> stored(parties));
+        return party -> stored.getOrDefault(party, PartnershipRepository.StoredState.NEW)
+                .state();
     }
 
-    private Map<String, StoredState> stored(Session session, List<String> parties) {
+    private Map<String, PartnershipRepository.StoredState> stored(List<String> parties) {
         return cache.get(
-                session,
                 STATES,
                 parties,
-                () -> Sql.of("SELECT party_id, state, never_accepted FROM partnership WHERE party_id IN (?)", parties)
-                        .list(
-                                session,
-                                row -> Map.entry(
-                                        row.getString(1),
-                                        new StoredState(PartnershipState.valueOf(row.getString(2)), row.getBoolean(3))))
-                        .stream()
+                () -> partnershipRepository.states(parties).stream()
                         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
     /** For a new party; repeatable. An organisation that this brand has created consents by using its invitation. */
     void begin(Party party) {
-        if (databases.control(session -> stored(session, List.of(party.id()))).isEmpty()) {
+        if (databases.inControlTransaction(() -> stored(List.of(party.id()))).isEmpty()) {
             boolean created = organisations.payingBrand(party.organisation()).equals(Optional.of(party.tenant()));
             change(party, created ? PartnershipState.ACTIVE : afterOffer(party), false);
         }
@@ -155,18 +134,17 @@ public class Partnerships implements PartyFilter {
 
     /** Makes a new offer, if this is a party of the brand whose partnership has ended. */
     public void offerAgain(OrganisationId brand, String party) {
-        Optional<Party> found = organisations.partyById(Sql.ascii(party));
+        Optional<Party> found = organisations.partyById(AsciiColumn.searchValue(party));
         found.filter(one -> one.tenant().equals(brand) && !lasts(one))
                 .ifPresent(ended -> change(ended, afterOffer(ended), false));
         if (found.isEmpty() && isInDirectory(brand, party) && hasEnded(party)) {
-            databases.control(session -> store(session, party, PartnershipState.ACTIVE));
+            databases.inControlTransaction(() -> partnershipRepository.storeState(party, PartnershipState.ACTIVE));
             publish(brand, party, PartnershipState.ACTIVE, false);
         }
     }
 
     private boolean isInDirectory(OrganisationId brand, String party) {
-        return databases.read(
-                brand, session -> new PartnershipRepository(session).name(party).isPresent());
+        return databases.readOnly(brand, () -> partnershipRepository.name(party).isPresent());
     }
 
     /** A partner without accounts has no data, and nobody who could accept. */
@@ -179,9 +157,8 @@ public class Partnerships implements PartyFilter {
     /** For a partner's record that reaches the chain after its offer has ended: its history counts all the same. */
     public void noteRecord(Party party) {
         if (within(PartyScope.NOT_DECLINED, List.of(party)).isEmpty()) {
-            databases.control(session -> {
-                Sql.of("UPDATE partnership SET never_accepted = FALSE WHERE party_id = ?", party.id())
-                        .execute(session);
+            databases.inControlTransaction(() -> {
+                partnershipRepository.markAccepted(party.id());
                 return true;
             });
         }
@@ -190,12 +167,10 @@ public class Partnerships implements PartyFilter {
     /** Changes only an offer. */
     public void accept(Party party) {
         boolean accepted = state(party) == PartnershipState.OFFERED
-                && databases.control(session -> {
-                    List<String> locked = Sql.of(
-                                    "SELECT state FROM partnership WHERE party_id = ? FOR UPDATE", party.id())
-                            .texts(session);
+                && databases.inControlTransaction(() -> {
+                    List<String> locked = partnershipRepository.lockState(party.id());
                     return !locked.contains(PartnershipState.ENDED.name())
-                            && store(session, party.id(), PartnershipState.ACTIVE);
+                            && partnershipRepository.storeState(party.id(), PartnershipState.ACTIVE);
                 });
         if (accepted) {
             publish(party.tenant(), party.id(), PartnershipState.ACTIVE, true);
@@ -212,34 +187,23 @@ public class Partnerships implements PartyFilter {
     /** The same for a listed partner of this brand. It has had no offer to accept, so its history counts if it signs in later. */
     public void endListed(OrganisationId brand, String party) {
         if (!hasEnded(party)) {
-            databases.control(session ->
-                    store(session, party, PartnershipState.ACTIVE) && store(session, party, PartnershipState.ENDED));
+            databases.inControlTransaction(() -> partnershipRepository.storeState(party, PartnershipState.ACTIVE)
+                    && partnershipRepository.storeState(party, PartnershipState.ENDED));
             publish(brand, party, PartnershipState.ENDED, false);
         }
     }
 
     private void change(Party party, PartnershipState state, boolean byPartner) {
-        databases.control(session -> store(session, party.id(), state));
+        databases.inControlTransaction(() -> partnershipRepository.storeState(party.id(), state));
         publish(party.tenant(), party.id(), state, byPartner);
     }
 
-    private static boolean store(Session control, String party, PartnershipState state) {
-        boolean unaccepted = state != PartnershipState.ACTIVE;
-        Sql.of(
-                        "INSERT INTO partnership (party_id, state, never_accepted) VALUES (?) ON DUPLICATE KEY UPDATE state = ?, never_accepted = never_accepted AND ?",
-                        List.of(party, state.name(), unaccepted),
-                        state.name(),
-                        unaccepted)
-                .execute(control);
-        return true;
-    }
-
     private void publish(OrganisationId brand, String party, PartnershipState state, boolean byPartner) {
-        databases.of(brand, session -> {
+        databases.inTransaction(brand, () -> {
             if (state != PartnershipState.ACTIVE) {
-                new PartnershipRepository(session).setReadsCodes(List.of(party), false);
+                partnershipRepository.setReadsCodes(List.of(party), false);
             }
-            events.publish(session, new PartnershipChanged(ids.next(), party, state, byPartner));
+            events.publish(new PartnershipChanged(ids.next(), party, state, byPartner));
             return true;
         });
     }

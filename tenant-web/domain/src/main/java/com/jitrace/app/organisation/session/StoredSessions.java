@@ -5,54 +5,54 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import org.hibernate.Session;
+import java.util.function.Consumer;
 
 /** Keeps sessions in the control database, which all web nodes share. */
 @ApplicationScoped
 public class StoredSessions implements KeptSessions {
     private final Databases databases;
     private final Clock clock;
+    private final UserSessionRepository userSessionRepository;
 
     @Inject
-    StoredSessions(Databases databases, Clock clock) {
+    StoredSessions(Databases databases, Clock clock, UserSessionRepository userSessionRepository) {
         this.databases = databases;
         this.clock = clock;
+        this.userSessionRepository = userSessionRepository;
     }
 
     @Override
     public void keep(String secretHash, Kept session) {
-        databases.control(database -> {
-            database.createMutationQuery("delete from KeptSession s where s.seenAt < :oldest")
-                    .setParameter("oldest", clock.millis() - ABSOLUTE_MAX.toMillis())
-                    .executeUpdate();
-            database.persist(new KeptSession(secretHash, session));
+        databases.inControlTransaction(() -> {
+            userSessionRepository.deleteUnseenSince(clock.millis() - ABSOLUTE_MAX.toMillis());
+            userSessionRepository.insert(new KeptSession(secretHash, session));
             return true;
         });
     }
 
     @Override
     public Optional<Kept> find(String secretHash) {
-        return databases.control(database -> Optional.ofNullable(database.find(KeptSession.class, secretHash))
+        return databases.inControlTransaction(() -> userSessionRepository
+                .findSession(secretHash)
                 .filter(found -> found.seenAt() >= clock.millis() - IDLE_MAX.toMillis())
                 .map(KeptSession::session));
     }
 
     @Override
     public boolean seen(String secretHash) {
-        return change(secretHash, (database, found) -> found.seen(clock.millis()));
+        return change(secretHash, found -> found.seen(clock.millis()));
     }
 
     @Override
     public void end(String secretHash) {
-        change(secretHash, Session::remove);
+        change(secretHash, userSessionRepository::delete);
     }
 
     /** False when there is no such session. */
-    private boolean change(String secretHash, BiConsumer<Session, KeptSession> change) {
-        return databases.control(database -> {
-            Optional<KeptSession> found = Optional.ofNullable(database.find(KeptSession.class, secretHash));
-            found.ifPresent(one -> change.accept(database, one));
+    private boolean change(String secretHash, Consumer<KeptSession> change) {
+        return databases.inControlTransaction(() -> {
+            Optional<KeptSession> found = userSessionRepository.findSession(secretHash);
+            found.ifPresent(change);
             return found.isPresent();
         });
     }

@@ -39,8 +39,8 @@ class SignOnLog {
                     fault.detail(),
                     "/console/team.xhtml",
                     LocalDate.now(clock).toString());
-            databases.of(organisation, session -> {
-                events.publish(session, warning);
+            databases.inTransaction(organisation, () -> {
+                events.publish(warning);
                 return true;
             });
         }

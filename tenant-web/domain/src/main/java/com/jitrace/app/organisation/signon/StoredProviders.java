@@ -36,20 +36,31 @@ class StoredProviders implements LastingAccess {
     private final FederatedAccounts accounts;
     private final Clock clock;
     private final GrantorQueries grantorQueries;
+    private final Session session;
+    private final IdentityProviderRepository identityProviderRepository;
 
     @Inject
-    StoredProviders(Databases databases, Sealing sealing, FederatedAccounts accounts, Clock clock, GrantorQueries grantorQueries) {
+    StoredProviders(
+            Databases databases,
+            Sealing sealing,
+            FederatedAccounts accounts,
+            Clock clock,
+            GrantorQueries grantorQueries,
+            Session session,
+            IdentityProviderRepository identityProviderRepository) {
         this.databases = databases;
         this.sealing = sealing;
         this.accounts = accounts;
         this.clock = clock;
         this.grantorQueries = grantorQueries;
+        this.session = session;
+        this.identityProviderRepository = identityProviderRepository;
     }
 
     Optional<Setup> of(OrganisationId organisation) {
         String id = organisation.value();
         return databases
-                .control(session -> Sql.of(
+                .inControlTransaction(() -> Sql.of(
                                 "SELECT issuer, client_id, sealed_secret, scopes, group_roles, set_by, set_at, generation, kind, group_claim FROM identity_provider WHERE suspended_at = 0 AND organisation_id = ?",
                                 id)
                         .list(
@@ -98,55 +109,31 @@ class StoredProviders implements LastingAccess {
     void replace(SignedIn admin, Optional<IdentityProvider> next) {
         String id = admin.organisationId();
         Grantor grantor = grantorQueries.required(admin);
-        databases.control(session -> {
-            Sql.of("DELETE FROM identity_provider WHERE organisation_id = ?", id)
-                    .execute(session);
-            next.ifPresent(provider -> Sql.of(
-                            "INSERT INTO identity_provider (organisation_id, issuer, client_id, sealed_secret, scopes, group_roles, set_by, set_at, generation, kind, group_claim) VALUES (?)",
-                            List.of(
-                                    id,
-                                    provider.issuer(),
-                                    provider.clientId(),
-                                    sealing.seal(SECRET, id, provider.secret()),
-                                    provider.scopes(),
-                                    provider.groups().entrySet().stream()
-                                            .map(one -> one.getKey() + "=" + one.getValue())
-                                            .collect(Collectors.joining("\n")),
-                                    admin.accountId(),
-                                    clock.millis(),
-                                    grantor.generation(),
-                                    provider.kind().name(),
-                                    provider.claim()))
-                    .execute(session));
-            Sql.of(
-                            "SELECT a.id FROM provider_grant g JOIN account a ON a.id = g.account_id WHERE a.organisation_id = ?",
-                            id)
-                    .texts(session)
-                    .forEach(account -> end(session, account));
+        databases.inControlTransaction(() -> {
+            identityProviderRepository.delete(id);
+            next.ifPresent(provider -> identityProviderRepository.insert(
+                    id,
+                    provider,
+                    sealing.seal(SECRET, id, provider.secret()),
+                    admin.accountId(),
+                    clock.millis(),
+                    grantor.generation()));
+            identityProviderRepository.grantedAccounts(id).forEach(account -> endInTransaction(account));
             return true;
         });
     }
 
     void vouched(String accountId, String refreshToken) {
-        databases.control(session -> {
-            Sql.of(
-                            "REPLACE INTO provider_grant (account_id, sealed_token, vouched_at, asked_at) VALUES (?, ?, ?, ?)",
-                            accountId,
-                            sealing.seal(TOKEN, accountId, refreshToken),
-                            clock.millis(),
-                            clock.millis())
-                    .execute(session);
+        databases.inControlTransaction(() -> {
+            identityProviderRepository.storeGrant(
+                    accountId, sealing.seal(TOKEN, accountId, refreshToken), clock.millis());
             return true;
         });
     }
 
     void keepToken(String accountId, String refreshToken) {
-        databases.control(session -> {
-            Sql.of(
-                            "UPDATE provider_grant SET sealed_token = ? WHERE account_id = ?",
-                            sealing.seal(TOKEN, accountId, refreshToken),
-                            accountId)
-                    .execute(session);
+        databases.inControlTransaction(() -> {
+            identityProviderRepository.setToken(sealing.seal(TOKEN, accountId, refreshToken), accountId);
             return true;
         });
     }
@@ -154,7 +141,7 @@ class StoredProviders implements LastingAccess {
     /** It is due for one caller in each period, because a provider may take a refresh token only once. */
     Optional<Standing> standing(String accountId, Duration period) {
         long now = clock.millis();
-        return databases.control(session -> {
+        return databases.inControlTransaction(() -> {
             Optional<Standing> found = Sql.of(
                             "SELECT sealed_token, vouched_at, asked_at FROM provider_grant WHERE account_id = ? FOR UPDATE",
                             accountId)
@@ -167,22 +154,21 @@ class StoredProviders implements LastingAccess {
                     .stream()
                     .findFirst();
             if (found.filter(Standing::due).isPresent()) {
-                Sql.of("UPDATE provider_grant SET asked_at = ? WHERE account_id = ?", now, accountId)
-                        .execute(session);
+                identityProviderRepository.markAsked(now, accountId);
             }
             return found;
         });
     }
 
     void end(String accountId) {
-        databases.control(session -> {
-            end(session, accountId);
+        databases.inControlTransaction(() -> {
+            endInTransaction(accountId);
             return true;
         });
     }
 
-    private void end(Session session, String accountId) {
-        Sql.of("DELETE FROM provider_grant WHERE account_id = ?", accountId).execute(session);
-        accounts.endSessions(session, accountId);
+    private void endInTransaction(String accountId) {
+        identityProviderRepository.deleteGrant(accountId);
+        accounts.endSessions(accountId);
     }
 }

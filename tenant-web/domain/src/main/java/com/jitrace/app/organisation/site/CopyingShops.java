@@ -10,7 +10,6 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -22,12 +21,18 @@ class CopyingShops implements Subscriber {
     private final Databases databases;
     private final Organisations organisations;
     private final Partnerships partnerships;
+    private final SiteRepository siteRepository;
 
     @Inject
-    CopyingShops(Databases databases, Organisations organisations, Partnerships partnerships) {
+    CopyingShops(
+            Databases databases,
+            Organisations organisations,
+            Partnerships partnerships,
+            SiteRepository siteRepository) {
         this.partnerships = partnerships;
         this.databases = databases;
         this.organisations = organisations;
+        this.siteRepository = siteRepository;
     }
 
     @Override
@@ -54,12 +59,10 @@ class CopyingShops implements Subscriber {
 
     private void copy(Party party) {
         List<Site> shops = partnerships.newestState(party) == PartnershipState.ACTIVE
-                ? databases
-                        .of(party.organisation(), session -> new SiteRepository(session).where(Sql.of("party = ''")))
-                        .stream()
+                ? databases.inTransaction(party.organisation(), () -> siteRepository.own()).stream()
                         .filter(Site::sells)
                         .toList()
                 : List.of();
-        databases.of(party.tenant(), session -> new SiteRepository(session).replaceCopies(party.id(), shops));
+        databases.inTransaction(party.tenant(), () -> siteRepository.replaceCopies(party.id(), shops));
     }
 }

@@ -1,6 +1,5 @@
 package com.jitrace.app.organisation.site;
 
-import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
@@ -28,13 +27,26 @@ public class ManagingSites {
     private final SiteQueries siteQueries;
     private final Partners partners;
     private final Events events;
+    private final Session session;
+    private final ConsoleZoneRepository consoleZoneRepository;
+    private final SiteRepository siteRepository;
 
     @Inject
-    ManagingSites(UnitOfWork unitOfWork, SiteQueries siteQueries, Partners partners, Events events) {
+    ManagingSites(
+            UnitOfWork unitOfWork,
+            SiteQueries siteQueries,
+            Partners partners,
+            Events events,
+            Session session,
+            ConsoleZoneRepository consoleZoneRepository,
+            SiteRepository siteRepository) {
         this.unitOfWork = unitOfWork;
         this.siteQueries = siteQueries;
         this.partners = partners;
         this.events = events;
+        this.session = session;
+        this.consoleZoneRepository = consoleZoneRepository;
+        this.siteRepository = siteRepository;
     }
 
     /** By name. */
@@ -55,50 +67,46 @@ public class ManagingSites {
     /** For trying changes without storing them. */
     SiteChanges draft() {
         PartnerDirectory known = partners.directory(unitOfWork.user().organisation());
-        return unitOfWork.inOwnDatabase(session -> draft(session, known));
+        return unitOfWork.inTransaction(() -> draft(known));
     }
 
-    private SiteChanges draft(Session session, PartnerDirectory known) {
-        return new SiteChanges(new SiteRepository(session).where(Sql.of("copied = 0")), known, unitOfWork::newId);
+    private SiteChanges draft(PartnerDirectory known) {
+        return new SiteChanges(siteRepository.notCopied(), known, unitOfWork::newId);
     }
 
     ListOutcome change(Consumer<SiteChanges> forms, ImportRun run) {
         PartnerDirectory known = partners.directory(unitOfWork.user().organisation());
-        return unitOfWork.inOwnDatabase(session -> run.whole(session, () -> {
+        return unitOfWork.inTransaction(() -> run.whole(() -> {
             // two uploads of one file take turns, so that the second finds the sites of the first
-            Sql.of("INSERT INTO console_zone (id, zone) VALUES (1, '') ON DUPLICATE KEY UPDATE id = id")
-                    .execute(session);
-            SiteChanges changes = draft(session, known);
+            consoleZoneRepository.lock();
+            SiteChanges changes = draft(known);
             forms.accept(changes);
             ListOutcome outcome = changes.outcome();
             if (outcome instanceof ListOutcome.Stored && !changes.changed().isEmpty()) {
-                store(session, changes.changed());
+                store(changes.changed());
             }
             return outcome;
         }));
     }
 
-    private void store(Session session, List<Site> changed) {
-        new SiteRepository(session).store(changed);
+    private void store(List<Site> changed) {
+        siteRepository.store(changed);
         changed.stream()
                 .filter(site -> site.party().isEmpty())
                 .findFirst()
-                .ifPresent(own -> Sql.of(
-                                "UPDATE console_zone SET zone = ? WHERE zone = ''",
-                                TimeZones.of(own.region()).getId())
-                        .execute(session));
-        events.publish(session, new SitesChanged(unitOfWork.newId(), changed.size()));
+                .ifPresent(own -> consoleZoneRepository.setIfUnset(own.region()));
+        events.publish(new SitesChanged(unitOfWork.newId(), changed.size()));
     }
 
     /** Consumers no longer see it, and its staff can no longer sell there; false when the organisation does not keep such a site. */
     public boolean close(String id) {
-        return unitOfWork.inOwnDatabase(session -> {
+        return unitOfWork.inTransaction(() -> {
             Sql editable = Sql.of("id = ? AND copied = 0", Sql.ascii(id));
-            if (new SiteRepository(session).where(editable).isEmpty()) {
+            if (siteRepository.where(editable).isEmpty()) {
                 return false;
             }
             Sql.of("UPDATE site SET closed = 1 WHERE ?", editable).execute(session);
-            events.publish(session, new SitesChanged(unitOfWork.newId(), 1));
+            events.publish(new SitesChanged(unitOfWork.newId(), 1));
             return true;
         });
     }
@@ -110,9 +118,8 @@ public class ManagingSites {
      */
     public boolean chooseZone(String zone) {
         return ZoneId.getAvailableZoneIds().contains(zone)
-                && unitOfWork.inOwnDatabase(session -> {
-                    Sql.of("REPLACE INTO console_zone (id, zone) VALUES (1, ?)", zone)
-                            .execute(session);
+                && unitOfWork.inTransaction(() -> {
+                    consoleZoneRepository.store(zone);
                     return true;
                 });
     }

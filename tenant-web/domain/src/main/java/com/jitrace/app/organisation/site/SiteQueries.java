@@ -27,11 +27,15 @@ import org.hibernate.Session;
 public class SiteQueries {
     private final Databases databases;
     private final Partnerships partnerships;
+    private final Session session;
+    private final SiteRepository siteRepository;
 
     @Inject
-    SiteQueries(Databases databases, Partnerships partnerships) {
+    SiteQueries(Databases databases, Partnerships partnerships, Session session, SiteRepository siteRepository) {
         this.databases = databases;
         this.partnerships = partnerships;
+        this.session = session;
+        this.siteRepository = siteRepository;
     }
 
     /** Its own sites and, for a brand, the shops of its partners; by name. */
@@ -75,9 +79,7 @@ public class SiteQueries {
 
     /** The partner for which the brand itself lists an open site with this GLN; a partner could give its own shop a rival's. */
     public Optional<String> partnerAt(OrganisationId brand, String gln) {
-        return databases
-                .read(brand, session -> new SiteRepository(session).where(Sql.of("copied = 0 AND ?", isOpen(gln))))
-                .stream()
+        return databases.readOnly(brand, () -> siteRepository.where(Sql.of("copied = 0 AND ?", isOpen(gln)))).stream()
                 .map(Site::party)
                 .findFirst();
     }
@@ -88,25 +90,25 @@ public class SiteQueries {
     }
 
     private List<Site> listed(Party party, Sql condition) {
-        return databases.of(
+        return databases.inTransaction(
                 party.tenant(),
-                session ->
-                        new SiteRepository(session).where(Sql.of("party = ? AND copied = 0 AND ?", party.id(), condition)));
+                () -> siteRepository.where(Sql.of("party = ? AND copied = 0 AND ?", party.id(), condition)));
     }
 
     /** The open site at which this person works. */
     public Optional<Site> of(SignedIn who) {
         return databases
-                .of(
+                .inTransaction(
                         who.organisation(),
-                        Sql.of("SELECT site_id FROM site_staff WHERE account_id = ?", who.accountId())::texts)
+                        () -> Sql.of("SELECT site_id FROM site_staff WHERE account_id = ?", who.accountId())
+                                .texts(session))
                 .stream()
                 .findFirst()
                 .flatMap(id -> open(who.organisation(), id));
     }
 
     private List<Site> where(OrganisationId self, Sql condition, Predicate<Party> counts) {
-        List<Site> all = new ArrayList<>(databases.of(self, session -> new SiteRepository(session).where(condition)));
+        List<Site> all = new ArrayList<>(databases.inTransaction(self, () -> siteRepository.where(condition)));
         for (Party party : partnerships.lasting(self)) {
             if (!party.tenant().equals(self) && counts.test(party)) {
                 listed(party, condition).forEach(site -> all.add(site.seenByItsPartner()));
@@ -122,7 +124,7 @@ public class SiteQueries {
     }
 
     /** The time zone of the organisation in whose database the session works. */
-    public static ZoneId zone(Session session) {
+    public ZoneId zone() {
         return ZoneId.of(Sql.of("SELECT zone FROM console_zone WHERE zone <> ''")
                 .first(session, row -> row.getString(1))
                 .orElse("UTC"));

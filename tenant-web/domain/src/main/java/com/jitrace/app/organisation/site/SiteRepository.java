@@ -1,16 +1,28 @@
 package com.jitrace.app.organisation.site;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.hibernate.Session;
 
 /** The table of sites in one database, in the caller's transaction. */
-public record SiteRepository(Session session) {
+@Dependent
+public class SiteRepository {
+
     private static final String COLUMNS = "id, party, kind, name, region, city, gln, link, closed, copied";
     private static final int ROWS_PER_INSERT_MAX = 200;
+
+    private final Session session;
+
+    @Inject
+    SiteRepository(Session session) {
+        this.session = session;
+    }
 
     /** The sites that fit a condition on the table's columns, by name. */
     public List<Site> where(Sql condition, int rowsMax) {
@@ -89,5 +101,24 @@ public record SiteRepository(Session session) {
     public static Sql ownCountries() {
         return Sql.of(
                 "SELECT COALESCE(GROUP_CONCAT(DISTINCT LEFT(region, 2) SEPARATOR ' '), '') FROM site WHERE party = '' AND closed = 0");
+    }
+
+    List<Site> own() {
+        return this.where(Sql.of("party = ''"));
+    }
+
+    List<Site> notCopied() {
+        return this.where(Sql.of("copied = 0"));
+    }
+
+    List<Map.Entry<String, String>> staff() {
+        return Sql.of("SELECT account_id, site_id FROM site_staff")
+                .list(session, row -> Map.entry(row.getString(1), row.getString(2)));
+    }
+
+    void assignStaff(Optional<Site> found, String account) {
+        found.map(one -> Sql.of("REPLACE INTO site_staff (account_id, site_id) VALUES (?, ?)", account, one.id()))
+                .orElseGet(() -> Sql.of("DELETE FROM site_staff WHERE account_id = ?", account))
+                .execute(session);
     }
 }

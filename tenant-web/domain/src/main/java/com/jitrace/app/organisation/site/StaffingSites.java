@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -23,13 +22,16 @@ public class StaffingSites {
     private final Team team;
     private final SiteQueries siteQueries;
     private final SecurityLog log;
+    private final SiteRepository siteRepository;
 
     @Inject
-    StaffingSites(UnitOfWork unitOfWork, Team team, SiteQueries siteQueries, SecurityLog log) {
+    StaffingSites(
+            UnitOfWork unitOfWork, Team team, SiteQueries siteQueries, SecurityLog log, SiteRepository siteRepository) {
         this.unitOfWork = unitOfWork;
         this.team = team;
         this.siteQueries = siteQueries;
         this.log = log;
+        this.siteRepository = siteRepository;
     }
 
     /** The people who can be given a site; none for a person who is no administrator. */
@@ -43,10 +45,7 @@ public class StaffingSites {
 
     /** By the id of the site. */
     public Map<String, List<Team.Member>> staff() {
-        Map<String, String> siteOf = unitOfWork
-                .inOwnDatabase(session -> Sql.of("SELECT account_id, site_id FROM site_staff")
-                        .list(session, row -> Map.entry(row.getString(1), row.getString(2))))
-                .stream()
+        Map<String, String> siteOf = unitOfWork.inTransaction(() -> siteRepository.staff()).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         return active().stream()
                 .filter(member -> siteOf.containsKey(member.id()))
@@ -66,10 +65,8 @@ public class StaffingSites {
         if (member.isEmpty() || (found.isEmpty() && !site.isEmpty())) {
             return false;
         }
-        unitOfWork.inOwnDatabase(session -> {
-            found.map(one -> Sql.of("REPLACE INTO site_staff (account_id, site_id) VALUES (?, ?)", account, one.id()))
-                    .orElseGet(() -> Sql.of("DELETE FROM site_staff WHERE account_id = ?", account))
-                    .execute(session);
+        unitOfWork.inTransaction(() -> {
+            siteRepository.assignStaff(found, account);
             return true;
         });
         log.record(

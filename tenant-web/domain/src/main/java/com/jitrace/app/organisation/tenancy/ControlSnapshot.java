@@ -3,10 +3,9 @@ package com.jitrace.app.organisation.tenancy;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.hibernate.Session;
 
 /**
  * A small value of the control database that public pages need at each request. One request reads it again after {@link #AGE_MAX}; while the
@@ -19,12 +18,12 @@ public final class ControlSnapshot<T> {
     private final ReentrantLock reading = new ReentrantLock();
     private final Databases databases;
     private final Clock clock;
-    private final Function<Session, T> query;
+    private final Supplier<T> query;
     private volatile T value;
     private volatile long readAt;
 
     /** @param fallback used if the first reading fails */
-    public ControlSnapshot(Databases databases, Clock clock, T fallback, Function<Session, T> query) {
+    public ControlSnapshot(Databases databases, Clock clock, T fallback, Supplier<T> query) {
         this.databases = databases;
         this.clock = clock;
         this.value = fallback;
@@ -52,7 +51,7 @@ public final class ControlSnapshot<T> {
         reading.lock();
         try {
             if (changed || isOld()) {
-                value = databases.readControl(query);
+                value = databases.readOnlyControl(query);
             }
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "settings of public pages could not be read; the last ones are used", e);

@@ -88,7 +88,7 @@ class CreatingDatabases {
         String script = databases.control(stored::texts).getFirst();
         String next = provisioning.create(placement, script);
         if (script.isEmpty()) {
-            databases.bookkeeping(session -> {
+            databases.bookkeepingWithSession(session -> {
                 Sql.of("UPDATE organisation_schema SET empty_database = ? WHERE ?", next, isOfThisVersion)
                         .execute(session);
                 return true;

@@ -1,8 +1,6 @@
 package com.jitrace.app.organisation.tenancy;
 
 import java.util.Objects;
-import java.util.function.Consumer;
-import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 public final class LateCommit implements AutoCloseable {
     private final Databases databases;
     private final OrganisationId organisation;
-    private final Consumer<Session> marker;
+    private final Runnable marker;
     private @Nullable Transaction held;
     private boolean marked;
     private boolean workCommitted;
 
-    LateCommit(Databases databases, OrganisationId organisation, Consumer<Session> marker) {
+    LateCommit(Databases databases, OrganisationId organisation, Runnable marker) {
         this.databases = databases;
         this.organisation = organisation;
         this.marker = marker;
@@ -47,7 +45,7 @@ public final class LateCommit implements AutoCloseable {
     }
 
     /** Commits the held change together with this one, or this one alone if none is held. Later transactions commit as usual. */
-    public void commit(Consumer<Session> last) {
+    public void commit(Runnable last) {
         databases.endLateCommit();
         if (held == null) {
             write(last);
@@ -81,7 +79,7 @@ public final class LateCommit implements AutoCloseable {
     public void commitEarly() {
         while (held != null) {
             noteCommitOfWork();
-            Transaction committed = commitHeld(marked ? session -> {} : marker);
+            Transaction committed = commitHeld(marked ? () -> {} : marker);
             marked = true;
             committed.runActionsAfterCommit();
         }
@@ -91,24 +89,27 @@ public final class LateCommit implements AutoCloseable {
     void mark() {
         write(marker);
         if (held != null) {
-            commitHeld(session -> {});
+            commitHeld(() -> {});
         }
         marked = true;
     }
 
-    private Transaction commitHeld(Consumer<Session> addition) {
+    private Transaction commitHeld(Runnable addition) {
         Transaction transaction = Objects.requireNonNull(held);
         held = null;
         try (transaction) {
-            addition.accept(transaction.session());
+            databases.withCurrent(transaction.session(), session -> {
+                addition.run();
+                return true;
+            });
             transaction.commit();
         }
         return transaction;
     }
 
-    private void write(Consumer<Session> change) {
-        databases.of(organisation, session -> {
-            change.accept(session);
+    private void write(Runnable change) {
+        databases.inTransaction(organisation, () -> {
+            change.run();
             return true;
         });
     }

@@ -45,7 +45,7 @@ public class OrganisationActivity {
 
     void noteUse(OrganisationId organisation) {
         if (needsNote(organisation, clock.millis())) {
-            databases.bookkeeping(session -> {
+            databases.bookkeepingWithSession(session -> {
                 noteUse(session, Set.of(organisation));
                 return true;
             });

@@ -144,7 +144,7 @@ public class Organisations {
     public Party party(OrganisationId organisation, OrganisationId tenant, String kind, String partyId) {
         return databases.control(session -> partyOf(session, organisation, tenant)
                 .orElseGet(() -> {
-                    chargeTo(session, organisation, tenant);
+                    new OrganisationRepository(session).chargeTo(organisation, tenant);
                     Party added = new Party(partyId, organisation, tenant, kind);
                     session.persist(added);
                     return added;
@@ -167,15 +167,6 @@ public class Organisations {
     /** The party as which an organisation acts for a brand; the first call creates it with a random id. */
     public Party party(OrganisationId organisation, OrganisationId tenant, String kind) {
         return party(organisation, tenant, kind, OrganisationId.random(random).value());
-    }
-
-    /** Makes the brand the one that pays for a partner, unless another came first. */
-    public static void chargeTo(Session control, OrganisationId partner, OrganisationId brand) {
-        Sql.of(
-                        "UPDATE organisation SET paying_brand = ? WHERE id = ? AND kind = 'PARTNER' AND paying_brand IS NULL",
-                        brand.value(),
-                        partner.value())
-                .execute(control);
     }
 
     /** Whose share of threads and storage the organisation uses: its own, unless it is a partner. Empty until a brand has asked for that partner. */
@@ -239,15 +230,6 @@ public class Organisations {
                 .list());
     }
 
-    /** Whether it has a party for another brand; in a session on the control database. */
-    public static boolean worksForOthers(Session control, OrganisationId id) {
-        return Sql.of(
-                                "SELECT COUNT(*) FROM party WHERE organisation_id = ? AND tenant_id <> organisation_id",
-                                id.value())
-                        .number(control)
-                > 0;
-    }
-
     public Optional<Party> partyById(String id) {
         Optional<Party> found = Optional.ofNullable(partiesById.getIfPresent(id))
                 .or(() -> databases.readControl(session -> Optional.ofNullable(session.find(Party.class, id))));
@@ -287,14 +269,7 @@ public class Organisations {
 
     /** Whether the organisation has left the platform: no one works for it any more. */
     public boolean hasEnded(OrganisationId id) {
-        return databases.control(session -> hasEnded(session, id));
-    }
-
-    /** The same in the caller's transaction on the control database. */
-    public static boolean hasEnded(Session session, OrganisationId id) {
-        return Sql.of("SELECT COUNT(*) FROM organisation WHERE id = ? AND ended = 1", id.value())
-                        .number(session)
-                > 0;
+        return databases.control(session -> new OrganisationRepository(session).hasEnded(id));
     }
 
     public long count() {

@@ -44,7 +44,7 @@ class Placements {
     }
 
     void add(OrganisationId organisation, int server) {
-        databases.bookkeeping(session -> {
+        databases.bookkeepingWithSession(session -> {
             Sql.of("INSERT INTO placement (organisation_id, server) VALUES (?, ?)", organisation.value(), server)
                     .execute(session);
             return true;

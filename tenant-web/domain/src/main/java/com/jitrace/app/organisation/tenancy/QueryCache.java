@@ -109,12 +109,14 @@ public class QueryCache {
     }
 
     private final Clock clock;
+    private final Session session;
     private final Cache<Key, Result> results;
     private final Map<String, Database> databases = new ConcurrentHashMap<>();
     private final TableVersions versions = new TableVersions();
 
     @Inject
-    QueryCache(Clock clock) {
+    QueryCache(Clock clock, Session session) {
+        this.session = session;
         this.clock = clock;
         this.results = Caffeine.newBuilder()
                 .maximumWeight(BYTES_MAX)
@@ -127,12 +129,12 @@ public class QueryCache {
     }
 
     /** The cached result, or else a new one. A transaction always reads, because it must see its own snapshot and changes. */
-    public <T> T get(Session session, Query<T> query, List<?> arguments, Supplier<T> read) {
+    public <T> T get(Query<T> query, List<?> arguments, Supplier<T> read) {
         if (session.isJoinedToTransaction()) {
             return read.get();
         }
         Database database = database(session);
-        Round round = presentRound(database).orElseGet(() -> beginRound(database, session));
+        Round round = presentRound(database).orElseGet(() -> beginRound(database));
         Key key = new Key(database, query, arguments);
         return this.<T>find(key, round).orElseGet(() -> {
             long ended = database.count(query, Commits::ended);
@@ -145,7 +147,7 @@ public class QueryCache {
     }
 
     /** The cached result, also in a transaction, whose own changes it does not show. */
-    public <T> Optional<T> ifPresent(Session session, Query<T> query, List<?> arguments) {
+    public <T> Optional<T> ifPresent(Query<T> query, List<?> arguments) {
         Database database = database(session);
         return presentRound(database).flatMap(round -> find(new Key(database, query, arguments), round));
     }
@@ -167,20 +169,20 @@ public class QueryCache {
                         && Math.abs(clock.millis() - round.begunAt()) < AGE_MAX.toMillis());
     }
 
-    private Round beginRound(Database database, Session session) {
+    private Round beginRound(Database database) {
         Round round = new Round(database.rounds.incrementAndGet(), clock.millis(), TableVersions.read(session));
         database.round = round;
         return round;
     }
 
     /** Makes the changes of other web nodes to this database show at once. */
-    public void recheck(Session session) {
+    public void recheck() {
         Database database = database(session);
         database.lastOutdatedRound.accumulateAndGet(database.rounds.get(), Math::max);
     }
 
-    /** Drops the results of this database on each web node, when the session's transaction commits. */
-    public void invalidate(Session session) {
+    /** Drops the results of this database on each web node, when the open transaction commits. */
+    public void invalidate() {
         Transaction.noteChange(session, ANY_TABLE);
     }
 

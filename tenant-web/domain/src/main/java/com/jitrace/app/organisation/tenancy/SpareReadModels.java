@@ -8,7 +8,6 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Makes empty read models in databases of their own, which then replace those in use in one step. */
 @ApplicationScoped
@@ -72,9 +71,9 @@ public class SpareReadModels {
             administrator.execute("SET SESSION lock_wait_timeout = " + SWAP_WAIT_SECONDS_MAX);
         }
 
-        public void inTransaction(Consumer<Session> work) {
+        public void inTransaction(Runnable work) {
             databases.withoutLateCommit(() -> databases.unopened(organisation, placement, session -> {
-                work.accept(session);
+                work.run();
                 return true;
             }));
         }

@@ -1,7 +1,6 @@
 package com.jitrace.app.organisation.upkeep;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import org.hibernate.Session;
 
 /** Work in an organisation's database that no request or event starts: what a crash or another node left, and what is due by the clock. */
 public interface Chore {
@@ -17,7 +16,7 @@ public interface Chore {
     @FunctionalInterface
     interface Schedule {
         /** In milliseconds since 1970, or {@link #NEVER}. */
-        long dueAt(Session session, Look look);
+        long dueAt(Look look);
     }
 
     /** Called outside transactions. */

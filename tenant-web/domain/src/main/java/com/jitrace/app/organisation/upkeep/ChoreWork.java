@@ -69,11 +69,9 @@ class ChoreWork implements BackgroundWork {
         OrganisationId organisation = turn.organisation();
         List<Chore.Schedule> schedules =
                 chores.stream().map(chore -> chore.schedule(organisation)).toList();
-        List<Long> times = databases.of(
+        List<Long> times = databases.inTransaction(
                 organisation,
-                session -> schedules.stream()
-                        .map(schedule -> schedule.dueAt(session, look))
-                        .toList());
+                () -> schedules.stream().map(schedule -> schedule.dueAt(look)).toList());
         for (int i = 0; i < chores.size(); i++) {
             if (times.get(i) <= look.now()) {
                 tryToRun(chores.get(i), turn);

@@ -9,6 +9,7 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import org.hibernate.Session;
 
 /** Deletes the rows whose {@link Term} has ended. */
 @ApplicationScoped
@@ -24,19 +25,28 @@ class SweepingChore implements Chore {
     private final Databases databases;
     private final List<Term> terms;
     private final Clock clock;
+    private final Session session;
+    private final RetentionRepository retentionRepository;
 
     @Inject
-    SweepingChore(Databases databases, @Any Instance<Term> terms, Clock clock) {
+    SweepingChore(
+            Databases databases,
+            @Any Instance<Term> terms,
+            Clock clock,
+            Session session,
+            RetentionRepository retentionRepository) {
         this.databases = databases;
         this.terms = terms.stream().toList();
         this.clock = clock;
+        this.session = session;
+        this.retentionRepository = retentionRepository;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> {
+        return look -> {
             long first = terms.stream()
-                    .mapToLong(term -> term.firstEnd(session))
+                    .mapToLong(term -> term.firstEnd(retentionRepository))
                     .min()
                     .orElse(NEVER);
             return first == NEVER ? NEVER : first + LATE_BY.toMillis();
@@ -48,8 +58,8 @@ class SweepingChore implements Chore {
         for (Term term : terms) {
             int deleted = ROWS_PER_TRANSACTION;
             for (int done = 0; done < TRANSACTIONS_MAX && deleted == ROWS_PER_TRANSACTION; done++) {
-                deleted = databases.of(
-                        organisation, session -> term.deleteSome(session, clock.millis(), ROWS_PER_TRANSACTION));
+                deleted = databases.inTransaction(
+                        organisation, () -> term.deleteSome(session, clock.millis(), ROWS_PER_TRANSACTION));
             }
         }
     }

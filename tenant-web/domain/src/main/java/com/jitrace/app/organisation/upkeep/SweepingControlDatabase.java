@@ -8,6 +8,7 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import org.hibernate.Session;
 
 /** Deletes the rows whose {@link ControlTerm} has ended. */
 @ApplicationScoped
@@ -18,13 +19,15 @@ class SweepingControlDatabase {
     private final Databases databases;
     private final List<Term> terms;
     private final Clock clock;
+    private final Session session;
     private volatile long dueAt;
 
     @Inject
-    SweepingControlDatabase(Databases databases, @Any Instance<ControlTerm> terms, Clock clock) {
+    SweepingControlDatabase(Databases databases, @Any Instance<ControlTerm> terms, Clock clock, Session session) {
         this.databases = databases;
         this.terms = terms.stream().map(ControlTerm::term).toList();
         this.clock = clock;
+        this.session = session;
     }
 
     /** Stays due while a table has more such rows than one transaction deletes. */
@@ -43,7 +46,7 @@ class SweepingControlDatabase {
     boolean sweep(long now) {
         boolean more = false;
         for (Term term : terms) {
-            int deleted = databases.control(session -> term.deleteSome(session, now, ROWS_PER_TRANSACTION));
+            int deleted = databases.inControlTransaction(() -> term.deleteSome(session, now, ROWS_PER_TRANSACTION));
             more |= deleted == ROWS_PER_TRANSACTION;
         }
         return more;

@@ -25,17 +25,12 @@ public record Term(
 
     /** Keeps the rows and changes them, so that they do not meet the condition any more. */
     public Term erasing(String assignments, Object... values) {
-        return new Term(table, key, timeColumn, condition, kept, Optional.of(Sql.of(assignments, values)));
+        return RetentionRepository.erasing(table, key, timeColumn, condition, kept, assignments, values);
     }
 
     /** When the oldest row's term ends; {@link Chore#NEVER} without rows. */
-    long firstEnd(Session session) {
-        return Sql.of("SELECT " + timeColumn + " FROM " + table + " WHERE " + condition + " ORDER BY " + timeColumn
-                        + " LIMIT 1")
-                .list(session, row -> row.getLong(1) + kept.toMillis())
-                .stream()
-                .findFirst()
-                .orElse(Chore.NEVER);
+    long firstEnd(RetentionRepository retentionRepository) {
+        return retentionRepository.firstEnd(timeColumn, table, condition, kept).orElse(Chore.NEVER);
     }
 
     /** Deletes by primary key, because a deletion by age would lock the gap into which others insert. Returns the number of rows. */

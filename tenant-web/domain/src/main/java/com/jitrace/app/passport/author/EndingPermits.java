@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.partner.PartnershipChanged;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
@@ -15,10 +14,12 @@ import java.util.Set;
 @ApplicationScoped
 class EndingPermits implements Subscriber {
     private final Databases databases;
+    private final PassportPermitRepository passportPermitRepository;
 
     @Inject
-    EndingPermits(Databases databases) {
+    EndingPermits(Databases databases, PassportPermitRepository passportPermitRepository) {
         this.databases = databases;
+        this.passportPermitRepository = passportPermitRepository;
     }
 
     @Override
@@ -36,8 +37,8 @@ class EndingPermits implements Subscriber {
         PartnershipChanged changed = event.as(PartnershipChanged.class);
         return changed.state() != PartnershipState.ENDED
                 ? Result.DONE
-                : databases.of(brand, session -> {
-                    PassportPermit.delete(session, Sql.of("party = ?", changed.party()));
+                : databases.inTransaction(brand, () -> {
+                    passportPermitRepository.deleteOfParty(changed.party());
                     return Result.DONE;
                 });
     }

@@ -8,7 +8,6 @@ import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.version.VersionCommitter;
@@ -32,6 +31,7 @@ public class PassportAuthors {
     private final DeclaredPassports declared;
     private final ReadModelQueries readModelQueries;
     private final SubjectNames names;
+    private final PassportPermitRepository passportPermitRepository;
 
     @Inject
     PassportAuthors(
@@ -40,13 +40,15 @@ public class PassportAuthors {
             Partnerships partnerships,
             DeclaredPassports declared,
             ReadModelQueries readModelQueries,
-            SubjectNames names) {
+            SubjectNames names,
+            PassportPermitRepository passportPermitRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.partnerships = partnerships;
         this.declared = declared;
         this.readModelQueries = readModelQueries;
         this.names = names;
+        this.passportPermitRepository = passportPermitRepository;
     }
 
     /** Its own brand first. */
@@ -87,9 +89,7 @@ public class PassportAuthors {
                     : Optional.empty();
         }
         long now = unitOfWork.now();
-        return unitOfWork
-                .readDatabaseOf(brand, session -> PassportPermit.where(session, Sql.of("party = ?", party.id())))
-                .stream()
+        return unitOfWork.readDatabaseOf(brand, () -> passportPermitRepository.ofParty(party.id())).stream()
                 .findFirst()
                 .filter(permit -> !organisations.hasEnded(brand))
                 .map(permit -> new PassportAuthor(
@@ -102,7 +102,7 @@ public class PassportAuthors {
                                 .filter(type -> type.pack().id().equals(permit.pack()))
                                 .toList(),
                         Optional.of(permit),
-                        unitOfWork.inDatabaseOf(brand, session -> readModelQueries.authorisationsOf(session, party.id())).stream()
+                        unitOfWork.inDatabaseOf(brand, () -> readModelQueries.authorisationsOf(party.id())).stream()
                                 .filter(one -> one.from() <= now && one.lasts(now))
                                 .toList()));
     }

@@ -7,14 +7,12 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Lets a brand's administrator choose the fields that a supplier or workshop publishes in the brand's name. */
 @ApplicationScoped
@@ -23,16 +21,25 @@ public class PermittingPassportValues {
     private final UnitOfWork unitOfWork;
     private final DeclaredPassports declared;
     private final SecurityLog log;
+    private final PartnershipRepository partnershipRepository;
+    private final PassportPermitRepository passportPermitRepository;
 
     @Inject
-    PermittingPassportValues(UnitOfWork unitOfWork, DeclaredPassports declared, SecurityLog log) {
+    PermittingPassportValues(
+            UnitOfWork unitOfWork,
+            DeclaredPassports declared,
+            SecurityLog log,
+            PartnershipRepository partnershipRepository,
+            PassportPermitRepository passportPermitRepository) {
         this.unitOfWork = unitOfWork;
         this.declared = declared;
         this.log = log;
+        this.partnershipRepository = partnershipRepository;
+        this.passportPermitRepository = passportPermitRepository;
     }
 
     public List<PassportPermit> all() {
-        return unitOfWork.inOwnDatabase(session -> PassportPermit.where(session, Sql.of("TRUE")));
+        return unitOfWork.inTransaction(() -> passportPermitRepository.all());
     }
 
     /** Replaces the partner's permit; one without fields ends it. Returns the faults. */
@@ -40,9 +47,9 @@ public class PermittingPassportValues {
         List<FieldFault> faults = permit.fields().isEmpty() ? List.of() : faults(permit);
         return !faults.isEmpty()
                 ? faults
-                : unitOfWork.inOwnDatabase(session -> {
-                    Optional<String> partner = new PartnershipRepository(session).name(permit.party());
-                    partner.ifPresent(name -> store(session, permit, name));
+                : unitOfWork.inTransaction(() -> {
+                    Optional<String> partner = partnershipRepository.name(permit.party());
+                    partner.ifPresent(name -> store(permit, name));
                     return partner.isPresent()
                             ? List.of()
                             : List.of(FieldFault.of("party", "passports.permit-partner"));
@@ -61,15 +68,12 @@ public class PermittingPassportValues {
                 .orElse(List.of(FieldFault.of("pack", "passports.no-pack")));
     }
 
-    private void store(Session session, PassportPermit permit, String partner) {
-        PassportPermit.delete(session, Sql.of("party = ?", permit.party()));
+    private void store(PassportPermit permit, String partner) {
+        passportPermitRepository.deleteOfParty(permit.party());
         List<String> fields = permit.fields().stream().distinct().toList();
         if (!fields.isEmpty()) {
-            Sql.of(
-                            "INSERT INTO passport_permit (party, pack, field_ids, models_and_lots) VALUES (?)",
-                            List.of(permit.party(), permit.pack(), String.join(" ", fields), permit.modelsAndLots()))
-                    .execute(session);
+            passportPermitRepository.insert(permit, fields);
         }
-        log.record(session, unitOfWork.user(), SecurityEvent.Kind.PASSPORT_PERMIT, partner + ": " + fields.size());
+        log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.PASSPORT_PERMIT, partner + ": " + fields.size());
     }
 }

@@ -7,8 +7,6 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjects;
 import com.jitrace.app.passport.subject.ProductIdentifier;
-import com.jitrace.app.passport.version.PassportVersionRepository;
-import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -43,19 +41,24 @@ class SubjectNames {
         }
     }
 
-    private record NumberedItem(String serial, String ref, int itemIndex) {}
-
     private final UnitOfWork unitOfWork;
     private final PassportSubjects subjects;
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
+    private final PassportAuthorQueries passportAuthorQueries;
 
     @Inject
-    SubjectNames(UnitOfWork unitOfWork, PassportSubjects subjects, CodeLookup codeLookup, ReadModelQueries readModelQueries) {
+    SubjectNames(
+            UnitOfWork unitOfWork,
+            PassportSubjects subjects,
+            CodeLookup codeLookup,
+            ReadModelQueries readModelQueries,
+            PassportAuthorQueries passportAuthorQueries) {
         this.unitOfWork = unitOfWork;
         this.subjects = subjects;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
+        this.passportAuthorQueries = passportAuthorQueries;
     }
 
     /** Texts that name nothing, or several items, are left out. */
@@ -90,7 +93,7 @@ class SubjectNames {
         Map<String, Code> adopted = codeLookup.read(
                 unitOfWork.user().organisation(),
                 Stream.concat(texts.stream(), serials.stream()).toList());
-        Map<String, List<NumberedItem>> numbered = numbered(author, serials);
+        Map<String, List<PassportAuthorQueries.NumberedItem>> numbered = numbered(author, serials);
         return subjects(author, texts, text -> {
             TypedSerial typed = TypedSerial.of(text);
             Stream<String> printed = Stream.of(text, typed.serial())
@@ -109,22 +112,21 @@ class SubjectNames {
         });
     }
 
-    private Map<String, List<NumberedItem>> numbered(PassportAuthor author, List<String> serials) {
-        List<NumberedItem> recorded = unitOfWork.readDatabaseOf(
-                unitOfWork.user().organisation(),
-                session -> PartRepository.withSerials(serials).list(session, NumberedItem.class));
-        List<NumberedItem> described = unitOfWork.readDatabaseOf(
+    private Map<String, List<PassportAuthorQueries.NumberedItem>> numbered(
+            PassportAuthor author, List<String> serials) {
+        List<PassportAuthorQueries.NumberedItem> recorded = unitOfWork.readDatabaseOf(
+                unitOfWork.user().organisation(), () -> passportAuthorQueries.partsWithSerials(serials));
+        List<PassportAuthorQueries.NumberedItem> described = unitOfWork.readDatabaseOf(
                 author.brand(),
-                session -> PassportVersionRepository.withSerials(serials).list(session, NumberedItem.class).stream()
+                () -> passportAuthorQueries.passportsWithSerials(serials).stream()
                         .filter(item -> author.isBrand()
                                 || readModelQueries.concerns(
-                                        session,
                                         item.ref(),
                                         new Run.Span(item.itemIndex(), item.itemIndex()),
                                         author.publisher().partner()))
                         .toList());
         return Stream.concat(recorded.stream(), described.stream())
-                .collect(Collectors.groupingBy(NumberedItem::serial));
+                .collect(Collectors.groupingBy(PassportAuthorQueries.NumberedItem::serial));
     }
 
     private Map<String, PassportSubject> subjects(

@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.GrantorFactQueries;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.hibernate.Session;
 
 /** Lets a brand's administrator give out and revoke keys to closed fields. Both are written to the security log. */
 @ApplicationScoped
@@ -43,6 +45,8 @@ public class GrantingPassportAccess {
     private final SecurityLog log;
     private final RandomGenerator random;
     private final GrantorQueries grantorQueries;
+    private final Session session;
+    private final PassportGrantRepository passportGrantRepository;
 
     @Inject
     GrantingPassportAccess(
@@ -50,12 +54,16 @@ public class GrantingPassportAccess {
             PassportSubjects subjects,
             SecurityLog log,
             RandomGenerator random,
-            GrantorQueries grantorQueries) {
+            GrantorQueries grantorQueries,
+            Session session,
+            PassportGrantRepository passportGrantRepository) {
         this.unitOfWork = unitOfWork;
         this.subjects = subjects;
         this.log = log;
         this.random = random;
         this.grantorQueries = grantorQueries;
+        this.session = session;
+        this.passportGrantRepository = passportGrantRepository;
     }
 
     /**
@@ -96,36 +104,16 @@ public class GrantingPassportAccess {
                 now + Duration.ofDays(days).toMillis(),
                 grantor.orElseThrow());
         String key = Secrets.random(random);
-        return unitOfWork.inOwnDatabase(session -> {
-            Sql.of(
-                            "INSERT INTO passport_grant (id, token_hash, holder, audience, subject, subject_name, created_at, ends_at, revoked, "
-                                    + Grantor.COLUMNS + ") VALUES (?, 0, ?)",
-                            List.of(
-                                    grant.id(),
-                                    Secrets.sha256(key),
-                                    grant.holder(),
-                                    audience,
-                                    covered.map(PassportSubject::key).orElse(""),
-                                    grant.covers(),
-                                    now,
-                                    grant.endsAt()),
-                            grant.grantor().values())
-                    .execute(session);
-            log.record(session, unitOfWork.user(), SecurityEvent.Kind.PASSPORT_GRANTED, grant.holder());
+        return unitOfWork.inTransaction(() -> {
+            passportGrantRepository.insert(grant, key, audience, covered, now);
+            log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.PASSPORT_GRANTED, grant.holder());
             return new Granted(grant, key);
         });
     }
 
     /** Those in force whose holder has this text, newest first. */
     public List<PassportGrant> list(String text, int offset) {
-        return unitOfWork.inOwnDatabase(session -> PassportGrant.inForce(
-                session,
-                unitOfWork.now(),
-                Sql.of(
-                        "holder LIKE ? ORDER BY created_at DESC, id LIMIT ? OFFSET ?",
-                        Sql.containing(text),
-                        ROWS_MAX,
-                        offset)));
+        return unitOfWork.inTransaction(() -> passportGrantRepository.list(unitOfWork.now(), text, ROWS_MAX, offset));
     }
 
     /** Whether it opens nothing until an administrator confirms it. */
@@ -136,7 +124,10 @@ public class GrantingPassportAccess {
     /** The user takes the grant over, and its key works again. False when it has expired or was revoked. */
     public boolean confirm(String id) {
         Caller.requireRecentFactor();
-        return change(id, grantorQueries.required(unitOfWork.user()).assignments(), SecurityEvent.Kind.PASSPORT_GRANTED);
+        return change(
+                id,
+                GrantorFactQueries.assignments(grantorQueries.required(unitOfWork.user())),
+                SecurityEvent.Kind.PASSPORT_GRANTED);
     }
 
     /** False when no such grant is in force. */
@@ -145,13 +136,12 @@ public class GrantingPassportAccess {
     }
 
     private boolean change(String id, Sql assignments, SecurityEvent.Kind kind) {
-        return unitOfWork.inOwnDatabase(session -> {
-            List<PassportGrant> found =
-                    PassportGrant.inForce(session, unitOfWork.now(), Sql.of("id = ? FOR UPDATE", Sql.ascii(id)));
+        return unitOfWork.inTransaction(() -> {
+            List<PassportGrant> found = passportGrantRepository.lock(unitOfWork.now(), id);
             for (PassportGrant grant : found) {
                 Sql.of("UPDATE passport_grant SET ? WHERE id = ?", assignments, grant.id())
                         .execute(session);
-                log.record(session, unitOfWork.user(), kind, grant.holder());
+                log.recordInTransaction(unitOfWork.user(), kind, grant.holder());
             }
             return !found.isEmpty();
         });

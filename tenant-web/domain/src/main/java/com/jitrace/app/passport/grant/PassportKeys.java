@@ -1,12 +1,10 @@
 package com.jitrace.app.passport.grant;
 
-import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.grantor.LastingAccess;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.version.Audience;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,20 +19,25 @@ public class PassportKeys implements LastingAccess {
     private final Databases databases;
     private final GrantorQueries grantorQueries;
     private final Clock clock;
+    private final PassportGrantRepository passportGrantRepository;
 
     @Inject
-    PassportKeys(Databases databases, GrantorQueries grantorQueries, Clock clock) {
+    PassportKeys(
+            Databases databases,
+            GrantorQueries grantorQueries,
+            Clock clock,
+            PassportGrantRepository passportGrantRepository) {
         this.databases = databases;
         this.grantorQueries = grantorQueries;
         this.clock = clock;
+        this.passportGrantRepository = passportGrantRepository;
     }
 
     /** Empty unless the key's grant is in force, covers the subject, and its grantor holds. */
     public Optional<Audience> audience(String key, PassportSubject subject) {
-        Sql ofKey = Sql.of(
-                "token_hash = ? AND (subject = '' OR subject IN (?))", Secrets.sha256(key.strip()), subject.keys());
+
         return databases
-                .read(subject.brand(), session -> PassportGrant.inForce(session, clock.millis(), ofKey))
+                .readOnly(subject.brand(), () -> passportGrantRepository.findByToken(key, subject, clock.millis()))
                 .stream()
                 .filter(grant -> grantorQueries.holds(grant.grantor()))
                 .map(PassportGrant::audience)
@@ -53,12 +56,6 @@ public class PassportKeys implements LastingAccess {
 
     @Override
     public List<Grantor> grantors(OrganisationId organisation) {
-        return databases.read(
-                organisation,
-                session -> Sql.of(
-                                "SELECT DISTINCT " + Grantor.COLUMNS
-                                        + " FROM passport_grant WHERE revoked = 0 AND ends_at > ?",
-                                clock.millis())
-                        .list(session, Grantor::read));
+        return databases.readOnly(organisation, () -> passportGrantRepository.grantors(clock.millis()));
     }
 }

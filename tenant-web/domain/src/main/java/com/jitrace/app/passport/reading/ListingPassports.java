@@ -1,13 +1,10 @@
 package com.jitrace.app.passport.reading;
 
 import com.jitrace.app.extension.DeclaredPassport;
-import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.author.PassportAuthor;
 import com.jitrace.app.passport.author.PassportAuthors;
@@ -16,19 +13,17 @@ import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjects;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.PassportDraft;
+import com.jitrace.app.passport.version.PassportDraftRepository;
 import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.passport.version.PassportVersionRepository;
-import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Shows the signed-in brand its own passports. */
 @ApplicationScoped
@@ -58,58 +53,33 @@ public class ListingPassports {
     private final PassportSubjects subjects;
     private final PassportVersionRepository passportVersionRepository;
     private final PassportAuthors authors;
+    private final PassportListQueries passportListQueries;
+    private final PassportDraftRepository passportDraftRepository;
 
     @Inject
     ListingPassports(
-            UnitOfWork unitOfWork, PassportSubjects subjects, PassportVersionRepository passportVersionRepository, PassportAuthors authors) {
+            UnitOfWork unitOfWork,
+            PassportSubjects subjects,
+            PassportVersionRepository passportVersionRepository,
+            PassportAuthors authors,
+            PassportListQueries passportListQueries,
+            PassportDraftRepository passportDraftRepository) {
         this.unitOfWork = unitOfWork;
         this.subjects = subjects;
         this.passportVersionRepository = passportVersionRepository;
         this.authors = authors;
+        this.passportListQueries = passportListQueries;
+        this.passportDraftRepository = passportDraftRepository;
     }
 
     /** Newest first; the text is part of a product's name or GTIN, or "". */
     public List<PassportRow> list(String text, int offset, int rowsMax) {
-        return unitOfWork.inOwnDatabase(session -> rows(
-                session,
-                Sql.of(
-                        "? ORDER BY v.written_at DESC, v.subject DESC LIMIT ? OFFSET ?",
-                        source(text),
-                        Math.min(rowsMax, ROWS_MAX),
-                        offset)));
-    }
-
-    private static List<PassportRow> rows(Session session, Sql source) {
-        Sql query = Sql.of(
-                "SELECT v.subject, p.name, p.gtin, v.granularity, v.header, (SELECT IF(o.state IN ('FINAL', 'REFUSED'), o.state, 'PENDING') FROM outbox o WHERE o.id = v.outbox_id), v.written_by FROM ?",
-                source);
-        return query.list(session, row -> {
-            CanonicalJson header = CanonicalJson.parse(row.getString(5).getBytes(StandardCharsets.UTF_8));
-            return new PassportRow(
-                    row.getString(1),
-                    row.getString(2),
-                    row.getString(3),
-                    Granularity.valueOf(row.getString(4)),
-                    header.text("of"),
-                    header.whole("at"),
-                    row.getString(6),
-                    header.text("status").equals("archived"),
-                    row.getString(7));
-        });
+        return unitOfWork.inTransaction(() -> passportListQueries.list(text, rowsMax, ROWS_MAX, offset));
     }
 
     public ListRows<PassportRow> page(ListQuery query) {
-        SqlList list = new SqlList("v.subject", source(query.text()), "v.written_at DESC, v.subject DESC")
-                .sortable("product", "p.name")
-                .sortable("newest", "v.written_at");
-        return unitOfWork.inOwnDatabase(session -> list.read(session, query, rest -> rows(session, rest)));
-    }
 
-    private static Sql source(String text) {
-        return Sql.of(
-                "passport_version v JOIN product p ON p.id = v.product_id WHERE (p.name LIKE ? OR p.gtin LIKE ?) AND NOT EXISTS (SELECT 1 FROM passport_version n WHERE n.subject = v.subject AND n.written_at > v.written_at)",
-                Sql.containing(text),
-                Sql.containing(Sql.ascii(text)));
+        return unitOfWork.inTransaction(() -> passportListQueries.page(query));
     }
 
     /** The identifier of a row that {@link #list} gave. */
@@ -126,7 +96,7 @@ public class ListingPassports {
     /** Newest first. */
     public List<PassportRow> drafts(int offset, int rowsMax) {
         return unitOfWork
-                .inOwnDatabase(session -> PassportDraft.newest(session, offset, Math.min(rowsMax, ROWS_MAX)))
+                .inTransaction(() -> passportDraftRepository.newest(offset, Math.min(rowsMax, ROWS_MAX)))
                 .stream()
                 .map(one -> new PassportRow(
                         one.subject(),
@@ -147,9 +117,9 @@ public class ListingPassports {
         Collection<PassportSubject> found = subjects.findAll(
                         brand.brand(), rows.stream().map(this::identifier).toList())
                 .values();
-        return unitOfWork.inOwnDatabase(session -> {
+        return unitOfWork.inTransaction(() -> {
             Map<String, PassportVersion> latest = passportVersionRepository.latestByKey(
-                    session, found.stream().flatMap(one -> one.keys().stream()).collect(Collectors.toSet()));
+                    found.stream().flatMap(one -> one.keys().stream()).collect(Collectors.toSet()));
             return found.stream()
                     .map(subject -> {
                         List<PassportVersion> layers = subject.keys().stream()
@@ -163,7 +133,7 @@ public class ListingPassports {
                                         .findFirst()
                                         .flatMap(layer ->
                                                 type(brand, layer.schema().pack())),
-                                attributes(session, subject),
+                                passportListQueries.attributes(subject),
                                 Optional.empty());
                     })
                     .filter(one -> one.declared().isPresent())
@@ -188,18 +158,19 @@ public class ListingPassports {
         PassportAuthors.FoundSubjects found = authors.find(List.of(text));
         PassportAuthor author = found.author();
         return Optional.ofNullable(found.byText().get(text))
-                .map(subject -> unitOfWork.inDatabaseOf(author.brand(), session -> {
+                .map(subject -> unitOfWork.inDatabaseOf(author.brand(), () -> {
                     Optional<PassportDraft> draft =
-                            PassportDraft.of(session, subject).filter(any -> author.isBrand());
-                    String chosen = passportVersionRepository.packOf(session, subject.productId())
+                            passportDraftRepository.find(subject).filter(any -> author.isBrand());
+                    String chosen = passportVersionRepository
+                            .packOf(subject.productId())
                             .or(() -> draft.map(PassportDraft::pack))
                             .orElse(pack);
                     return new OwnPassport(
                             author,
                             subject,
-                            passportVersionRepository.latest(session, subject.keys()),
+                            passportVersionRepository.latest(subject.keys()),
                             type(author, chosen),
-                            attributes(session, subject),
+                            passportListQueries.attributes(subject),
                             draft);
                 }))
                 .filter(passport -> author.isBrand() || passport.declared().isPresent());
@@ -209,9 +180,5 @@ public class ListingPassports {
         return author.types().stream()
                 .filter(type -> pack.isEmpty() || type.pack().id().equals(pack))
                 .findFirst();
-    }
-
-    private static Map<String, String> attributes(Session session, PassportSubject subject) {
-        return session.find(Product.class, subject.productId()).sheet().attributes();
     }
 }

@@ -28,6 +28,7 @@ public class PartPassports {
     private final CodeLookup codeLookup;
     private final Catalogue catalogue;
     private final ReadingPassports passports;
+    private final ShownPartQueries shownPartQueries;
 
     @Inject
     PartPassports(
@@ -35,22 +36,23 @@ public class PartPassports {
             RevealingCodes revealing,
             CodeLookup codeLookup,
             Catalogue catalogue,
-            ReadingPassports passports) {
+            ReadingPassports passports,
+            ShownPartQueries shownPartQueries) {
         this.databases = databases;
         this.revealing = revealing;
         this.codeLookup = codeLookup;
         this.catalogue = catalogue;
         this.passports = passports;
+        this.shownPartQueries = shownPartQueries;
     }
 
     /** The paths of their pages, by the name of the part number. */
     public Map<String, List<String>> of(IssuedItem item) {
         Map<String, List<String>> pages = new HashMap<>();
         databases
-                .read(
+                .readOnly(
                         item.brand(),
-                        session -> new ShownPartQueries(session)
-                                .withCodes(item.productId(), item.ref(), item.index(), PARTS_MAX))
+                        () -> shownPartQueries.withCodes(item.productId(), item.ref(), item.index(), PARTS_MAX))
                 .forEach(name -> revealing
                         .item(item.brand(), name.batch(), name.index())
                         .ifPresent(part -> pageOf(part)
@@ -68,7 +70,7 @@ public class PartPassports {
 
     /** A link has no code but the one on the part's label, so a part with another serial leads to its model. */
     private Optional<String> pageOf(IssuedItem part) {
-        Optional<PrintedSerial> serial = databases.read(part.brand(), session -> codeLookup.serial(session, part));
+        Optional<PrintedSerial> serial = databases.readOnly(part.brand(), () -> codeLookup.serial(part));
         if (serial.isEmpty()) {
             return passports.pageOf(part);
         }

@@ -61,8 +61,8 @@ public class ReadingPassports {
     private PassportReading cut(PassportSubject subject, long at, String key) {
         Optional<Audience> granted = key.isBlank() ? Optional.of(Audience.PUBLIC) : keys.audience(key, subject);
         Audience audience = granted.orElse(Audience.PUBLIC);
-        List<PassportVersion> layers =
-                databases.read(subject.brand(), session -> passportVersionRepository.finalAt(session, subject.keys(), at, audience));
+        List<PassportVersion> layers = databases.readOnly(
+                subject.brand(), () -> passportVersionRepository.finalAt(subject.keys(), at, audience));
         if (layers.isEmpty()) {
             return new PassportReading.NoPassport();
         }
@@ -73,17 +73,17 @@ public class ReadingPassports {
     /** Whether this product, or any of its lots or items, has a passport. */
     public boolean hasAny(String gtin) {
         return subjects.find(new ProductIdentifier(gtin, "", ""))
-                .filter(model -> databases.read(
-                        model.brand(), session -> passportVersionRepository.hasAny(session, model.productId(), Granularity.values())))
+                .filter(model -> databases.readOnly(
+                        model.brand(), () -> passportVersionRepository.hasAny(model.productId(), Granularity.values())))
                 .isPresent();
     }
 
     /** This version and those before it, newest first. */
     public List<PassportVersionRepository.Revision> history(Passport passport) {
-        return databases.read(
+        return databases.readOnly(
                 passport.subject().brand(),
-                session -> passportVersionRepository.history(
-                        session, passport.subject().keys(), passport.newest().writtenAt()));
+                () -> passportVersionRepository.history(
+                        passport.subject().keys(), passport.newest().writtenAt()));
     }
 
     /** Empty until a published checkpoint covers the version. */
@@ -93,10 +93,11 @@ public class ReadingPassports {
 
     /** The path of the item's passport page, if it has one. Cached, unless only lots or items of its product have versions. Call it outside a transaction. */
     public Optional<String> pageOf(IssuedItem item) {
-        boolean exists = databases.read(
-                        item.brand(), session -> passportVersionRepository.hasAny(session, item.productId(), Granularity.values()))
-                && (databases.read(
-                                item.brand(), session -> passportVersionRepository.hasAny(session, item.productId(), Granularity.MODEL))
+        boolean exists = databases.readOnly(
+                        item.brand(), () -> passportVersionRepository.hasAny(item.productId(), Granularity.values()))
+                && (databases.readOnly(
+                                item.brand(),
+                                () -> passportVersionRepository.hasAny(item.productId(), Granularity.MODEL))
                         || read(item.code().value(), NEWEST, "") instanceof PassportReading.Shown);
         return exists
                 ? Optional.of(new ProductIdentifier(

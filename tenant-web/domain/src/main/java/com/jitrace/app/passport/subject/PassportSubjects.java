@@ -1,6 +1,6 @@
 package com.jitrace.app.passport.subject;
 
-import com.jitrace.app.goods.adoption.AdoptedSerials;
+import com.jitrace.app.goods.adoption.AdoptionQueries;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -9,7 +9,6 @@ import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,7 +24,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Finds what an identifier names. Call it outside a transaction. */
 @ApplicationScoped
@@ -35,15 +33,28 @@ public class PassportSubjects {
     private final LotRepository lotRepository;
     private final ReadModelQueries readModelQueries;
     private final RevealingCodes revealing;
+    private final AdoptionQueries adoptionQueries;
+    private final PassportBrandRepository passportBrandRepository;
+    private final PassportSubjectQueries passportSubjectQueries;
 
     @Inject
     PassportSubjects(
-            Databases databases, CodeLookup codeLookup, LotRepository lotRepository, ReadModelQueries readModelQueries, RevealingCodes revealing) {
+            Databases databases,
+            CodeLookup codeLookup,
+            LotRepository lotRepository,
+            ReadModelQueries readModelQueries,
+            RevealingCodes revealing,
+            AdoptionQueries adoptionQueries,
+            PassportBrandRepository passportBrandRepository,
+            PassportSubjectQueries passportSubjectQueries) {
         this.revealing = revealing;
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.lotRepository = lotRepository;
         this.readModelQueries = readModelQueries;
+        this.adoptionQueries = adoptionQueries;
+        this.passportBrandRepository = passportBrandRepository;
+        this.passportSubjectQueries = passportSubjectQueries;
     }
 
     /** Among the goods of all brands that have passports. */
@@ -51,9 +62,7 @@ public class PassportSubjects {
         if (named.granularity() == Granularity.ITEM) {
             return item(named).flatMap(this::of);
         }
-        return databases
-                .readControl(Sql.of("SELECT organisation_id FROM passport_brand WHERE gtin = ?", named.gtin())::texts)
-                .stream()
+        return databases.readOnlyControl(() -> passportBrandRepository.brandsOf(named.gtin())).stream()
                 .flatMap(brand -> find(new OrganisationId(brand), named).stream())
                 .findFirst();
     }
@@ -63,11 +72,11 @@ public class PassportSubjects {
         if (named.granularity() == Granularity.ITEM) {
             return item(named).filter(item -> item.brand().equals(brand)).flatMap(this::of);
         }
-        return databases.read(
+        return databases.readOnly(
                 brand,
-                session -> model(session, brand, named.gtin())
-                        .flatMap(model ->
-                                named.lot().isEmpty() ? Optional.of(model) : lot(session, model, named.lot())));
+                () -> passportSubjectQueries
+                        .model(brand, named.gtin())
+                        .flatMap(model -> named.lot().isEmpty() ? Optional.of(model) : lot(model, named.lot())));
     }
 
     /** The same for a typed or scanned text, which may be an adopted serial. */
@@ -80,7 +89,7 @@ public class PassportSubjects {
 
     /** The items of those texts that are adopted serials. */
     public Map<String, ProductIdentifier> ofSerials(OrganisationId brand, List<String> texts) {
-        return databases.read(brand, AdoptedSerials::batches).isEmpty()
+        return databases.readOnly(brand, adoptionQueries::batches).isEmpty()
                 ? Map.of()
                 : codeLookup.read(brand, texts).entrySet().stream()
                         .filter(one -> !LabelText.code(one.getKey()).equals(Optional.of(one.getValue())))
@@ -103,7 +112,7 @@ public class PassportSubjects {
                 .collect(Collectors.groupingBy(IssuedItem::ref))
                 .values()
                 .forEach(items -> databases
-                        .read(brand, session -> ofBatch(session, items))
+                        .readOnly(brand, () -> ofBatch(items))
                         .forEach(subject -> byCode.put(subject.identifier().code(), subject)));
         Map<ProductIdentifier, PassportSubject> found = new HashMap<>();
         identifiers.stream()
@@ -118,26 +127,26 @@ public class PassportSubjects {
     }
 
     public Optional<PassportSubject> of(IssuedItem item) {
-        return databases.read(item.brand(), session -> ofBatch(session, List.of(item))).stream()
+        return databases.readOnly(item.brand(), () -> ofBatch(List.of(item))).stream()
                 .findFirst();
     }
 
-    private List<PassportSubject> ofBatch(Session session, List<IssuedItem> items) {
+    private List<PassportSubject> ofBatch(List<IssuedItem> items) {
         IssuedItem first = items.getFirst();
         IntSummaryStatistics indexes =
                 items.stream().mapToInt(IssuedItem::index).summaryStatistics();
         NavigableMap<Integer, String> lotFrom = new TreeMap<>(Map.of(0, ""));
-        for (Run run : readModelQueries.runs(session, first.ref(), indexes.getMin(), indexes.getMax())) {
+        for (Run run : readModelQueries.runs(first.ref(), indexes.getMin(), indexes.getMax())) {
             lotFrom.put(run.first(), run.state().lot());
             lotFrom.putIfAbsent(run.last() + 1, "");
         }
         Map<String, String> labels = new HashMap<>();
-        return model(session, first.brand(), first.gtin().value()).stream()
+        return passportSubjectQueries.model(first.brand(), first.gtin().value()).stream()
                 .flatMap(model -> items.stream().map(item -> {
                     String lot = Objects.requireNonNull(lotFrom.floorEntry(item.index()))
                             .getValue();
                     String label = labels.computeIfAbsent(
-                            lot, id -> lotRepository.label(session, id).orElse(""));
+                            lot, id -> lotRepository.label(id).orElse(""));
                     return new PassportSubject(
                             item.brand(),
                             model.productName(),
@@ -164,12 +173,8 @@ public class PassportSubjects {
                         List.of(subject.identifier().gtin(), subject.brand().value()))
                 .distinct()
                 .toList();
-        databases.control(session -> {
-            Sql.insert(
-                    session,
-                    "INSERT INTO passport_brand (gtin, organisation_id)",
-                    rows,
-                    " ON DUPLICATE KEY UPDATE gtin = gtin");
+        databases.inControlTransaction(() -> {
+            passportBrandRepository.insertAll(rows);
             return true;
         });
     }
@@ -181,21 +186,8 @@ public class PassportSubjects {
                         || named.gtin().equals(item.gtin().value()));
     }
 
-    private static Optional<PassportSubject> model(Session session, OrganisationId brand, String gtin) {
-        return Sql.of("SELECT p.id, p.name FROM product p JOIN rm_product c ON c.id = p.id WHERE p.gtin = ?", gtin)
-                .list(
-                        session,
-                        row -> new PassportSubject(
-                                brand,
-                                row.getString(2),
-                                new ProductIdentifier(gtin, "", ""),
-                                List.of(row.getString(1))))
-                .stream()
-                .findFirst();
-    }
-
-    private Optional<PassportSubject> lot(Session session, PassportSubject model, String label) {
-        return lotRepository.labelled(session, label).stream()
+    private Optional<PassportSubject> lot(PassportSubject model, String label) {
+        return lotRepository.labelled(label).stream()
                 .filter(lot -> lot.productId().equals(model.key()))
                 .min(Comparator.comparing(lot -> !lot.label().equals(label)))
                 .map(lot -> new PassportSubject(

@@ -25,6 +25,7 @@ import org.hibernate.Session;
 /** Reads versions from a brand's database. They are cut here, so that closed values do not reach the code that answers. */
 @ApplicationScoped
 public class PassportVersionRepository {
+
     /** A pack's field with this id can name an item. */
     public static final String SERIAL_FIELD = "serial";
 
@@ -44,29 +45,30 @@ public class PassportVersionRepository {
 
     private final DocumentRepository documentRepository;
     private final QueryCache cache;
+    private final Session session;
     private final Cache<String, PassportSchema> schemas =
             Caffeine.newBuilder().maximumSize(SCHEMAS_CACHED_MAX).build();
 
     @Inject
-    PassportVersionRepository(DocumentRepository documentRepository, QueryCache cache) {
+    PassportVersionRepository(DocumentRepository documentRepository, QueryCache cache, Session session) {
         this.documentRepository = documentRepository;
         this.cache = cache;
+        this.session = session;
     }
 
     /** For each of the keys that has one, its newest final version that was written by this time. */
-    public List<PassportVersion> finalAt(Session session, List<String> keys, long millis, Audience audience) {
-        return newest(session, keys, Sql.of("v.written_at <= ? AND ?", millis, FINAL), audience);
+    public List<PassportVersion> finalAt(List<String> keys, long millis, Audience audience) {
+        return newest(keys, Sql.of("v.written_at <= ? AND ?", millis, FINAL), audience);
     }
 
     /** The same with pending versions and all groups, for the brand's next change. */
-    public List<PassportVersion> latest(Session session, List<String> keys) {
-        return newest(session, keys, NOT_REFUSED, Audience.BRAND);
+    public List<PassportVersion> latest(List<String> keys) {
+        return newest(keys, NOT_REFUSED, Audience.BRAND);
     }
 
     /** The same by key, in one query. */
-    public Map<String, PassportVersion> latestByKey(Session session, Set<String> keys) {
+    public Map<String, PassportVersion> latestByKey(Set<String> keys) {
         return read(
-                        session,
                         Sql.of(
                                 "JOIN (SELECT v.subject, MAX(v.written_at) written_at FROM passport_version v WHERE v.subject IN (?) AND ? GROUP BY v.subject) n ON n.subject = v.subject AND n.written_at = v.written_at",
                                 keys,
@@ -77,8 +79,8 @@ public class PassportVersionRepository {
     }
 
     /** By index, the newest final public values of those items in first…last that have any of their own. */
-    Map<Integer, Map<String, String>> ofItems(Session session, String pack, String ref, int first, int last) {
-        if (!cache.get(session, ANY, List.of(ref), () -> exists(session, Sql.of("v.subject LIKE ?", ref + "/%")))) {
+    Map<Integer, Map<String, String>> ofItems(String pack, String ref, int first, int last) {
+        if (!cache.get(ANY, List.of(ref), () -> exists(Sql.of("v.subject LIKE ?", ref + "/%")))) {
             return Map.of();
         }
         Sql newest = Sql.of(
@@ -109,13 +111,12 @@ public class PassportVersionRepository {
     }
 
     /** Whether the product has a final version of one of these granularities; cached. */
-    public boolean hasAny(Session session, String productId, Granularity... wanted) {
+    public boolean hasAny(String productId, Granularity... wanted) {
         List<String> names = Stream.of(wanted).map(Granularity::name).toList();
         return cache.get(
-                session,
                 ANY,
                 List.of(productId, names),
-                () -> exists(session, Sql.of("v.product_id = ? AND v.granularity IN (?)", productId, names)));
+                () -> exists(Sql.of("v.product_id = ? AND v.granularity IN (?)", productId, names)));
     }
 
     /** The rows {@code serial, ref, item_index} of the items whose newest version has one of these serials. */
@@ -127,7 +128,7 @@ public class PassportVersionRepository {
     }
 
     /** The pack of the product's passports, if it has any. */
-    public Optional<String> packOf(Session session, String productId) {
+    public Optional<String> packOf(String productId) {
         return Sql.of(
                         "SELECT v.pack FROM passport_version v WHERE v.product_id = ? AND ? LIMIT 1",
                         productId,
@@ -138,7 +139,7 @@ public class PassportVersionRepository {
     }
 
     /** The newest {@value #HISTORY_ROWS_MAX} final versions up to this time, newest first. */
-    public List<Revision> history(Session session, List<String> keys, long millis) {
+    public List<Revision> history(List<String> keys, long millis) {
         return Sql.of(
                         "SELECT v.written_at, v.granularity FROM passport_version v WHERE v.subject IN (?) AND v.written_at <= ? AND ? ORDER BY v.written_at DESC LIMIT ?",
                         keys,
@@ -148,23 +149,22 @@ public class PassportVersionRepository {
                 .list(session, row -> new Revision(row.getLong(1), Granularity.valueOf(row.getString(2))));
     }
 
-    private static boolean exists(Session session, Sql condition) {
+    private boolean exists(Sql condition) {
         return Sql.of("SELECT EXISTS (SELECT 1 FROM passport_version v WHERE ? AND ?)", condition, FINAL)
                         .number(session)
                 == 1;
     }
 
-    private List<PassportVersion> newest(Session session, List<String> keys, Sql condition, Audience audience) {
+    private List<PassportVersion> newest(List<String> keys, Sql condition, Audience audience) {
         return keys.stream()
                 .flatMap(key -> read(
-                        session,
                         Sql.of("WHERE v.subject = ? AND ? ORDER BY v.written_at DESC LIMIT 1", key, condition),
                         audience)
                         .stream())
                 .toList();
     }
 
-    private List<PassportVersion> read(Session session, Sql which, Audience audience) {
+    private List<PassportVersion> read(Sql which, Audience audience) {
         return Sql.of(
                         "SELECT v.subject, v.header, v.openings, v.anchor_index, v.anchor_size, v.anchor_path, a.leaf_index FROM passport_version v LEFT JOIN rm_lot a ON a.id = v.anchor ?",
                         which)
@@ -181,21 +181,30 @@ public class PassportVersionRepository {
                                         Optional.ofNullable(row.getObject(7, Long.class)))))
                 .stream()
                 .map(row -> new PassportVersion(
-                        row.subject(),
-                        row.header(),
-                        schema(session, row.header().text("schema")),
-                        row.openings(),
-                        row.anchor()))
+                        row.subject(), row.header(), schema(row.header().text("schema")), row.openings(), row.anchor()))
                 .toList();
     }
 
-    private PassportSchema schema(Session session, String hash) {
+    private PassportSchema schema(String hash) {
         return schemas.get(
                 hash,
-                missing -> new PassportSchema(documentRepository.document(session, hash).orElseThrow()));
+                missing -> new PassportSchema(documentRepository.document(hash).orElseThrow()));
     }
 
     private static CanonicalJson parsed(String column) {
         return CanonicalJson.parse(column.getBytes(StandardCharsets.UTF_8));
+    }
+
+    long lastWrittenAt(String product) {
+        return Sql.of("SELECT MAX(written_at) FROM passport_version WHERE product_id = ?", product)
+                .number(session);
+    }
+
+    void insertAll(List<List<Object>> rows) {
+        Sql.insert(
+                session,
+                "INSERT INTO passport_version (subject, written_at, product_id, granularity, pack, header, openings, anchor, anchor_index, anchor_size, anchor_path, outbox_id, serial, written_by)",
+                rows,
+                "");
     }
 }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Gives packs the public values of final versions. */
 @ApplicationScoped
@@ -22,32 +21,32 @@ class PublicPassportValues implements PassportValues {
     private final QueryCache cache;
 
     @Inject
-    PublicPassportValues(DeclaredPassports declared, PassportVersionRepository passportVersionRepository, QueryCache cache) {
+    PublicPassportValues(
+            DeclaredPassports declared, PassportVersionRepository passportVersionRepository, QueryCache cache) {
         this.declared = declared;
         this.passportVersionRepository = passportVersionRepository;
         this.cache = cache;
     }
 
     @Override
-    public Map<String, String> common(Session brand, String pack, String productId, Optional<String> lotId) {
+    public Map<String, String> common(String pack, String productId, Optional<String> lotId) {
         if (declared.ofPack(pack).isEmpty()) {
             return Map.of();
         }
         List<String> keys = Stream.concat(Stream.of(productId), lotId.stream()).toList();
         return cache.get(
-                brand,
                 COMMON,
                 List.of(pack, keys),
                 () -> Map.copyOf(PassportVersion.overlay(
-                        ofPack(pack, passportVersionRepository.finalAt(brand, keys, Long.MAX_VALUE, Audience.PUBLIC)))));
+                        ofPack(pack, passportVersionRepository.finalAt(keys, Long.MAX_VALUE, Audience.PUBLIC)))));
     }
 
     @Override
-    public Map<Integer, Map<String, String>> individual(Session brand, String pack, String ref, int first, int last) {
+    public Map<Integer, Map<String, String>> individual(String pack, String ref, int first, int last) {
         if (declared.ofPack(pack).isEmpty()) {
             return Map.of();
         }
-        return passportVersionRepository.ofItems(brand, pack, ref, first, last);
+        return passportVersionRepository.ofItems(pack, ref, first, last);
     }
 
     private static List<PassportVersion> ofPack(String pack, List<PassportVersion> all) {

@@ -3,7 +3,6 @@ package com.jitrace.app.passport.version;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.Granularity;
 import com.jitrace.app.passport.subject.PassportSubject;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /**
  * Stores new versions and sends their commitments to the chain (docs/spec/passports.md). The entry is a lot that never gets goods, because that is the
@@ -64,16 +62,22 @@ public class VersionCommitter {
     private final UnitOfWork unitOfWork;
     private final DocumentRepository documentRepository;
     private final Outbox outbox;
+    private final PassportVersionRepository passportVersionRepository;
 
     @Inject
-    VersionCommitter(UnitOfWork unitOfWork, DocumentRepository documentRepository, Outbox outbox) {
+    VersionCommitter(
+            UnitOfWork unitOfWork,
+            DocumentRepository documentRepository,
+            Outbox outbox,
+            PassportVersionRepository passportVersionRepository) {
         this.unitOfWork = unitOfWork;
         this.documentRepository = documentRepository;
         this.outbox = outbox;
+        this.passportVersionRepository = passportVersionRepository;
     }
 
     /** Returns the submission. The caller has locked the products' rows. */
-    public long commit(Session session, Publisher by, List<NewVersion> versions) {
+    public long commit(Publisher by, List<NewVersion> versions) {
         // versions share their schema, whose hash code would cost more than a version
         IdentityHashMap<PassportSchema, StoredSchema> schemas = new IdentityHashMap<>();
         Map<Lot, List<Sealed>> anchors = new LinkedHashMap<>();
@@ -81,11 +85,7 @@ public class VersionCommitter {
                 .collect(Collectors.groupingBy(version -> version.subject().productId()))
                 .forEach((product, some) -> {
                     // later than the one before, also when the clocks of web nodes differ
-                    long at = Math.max(
-                            unitOfWork.now(),
-                            Sql.of("SELECT MAX(written_at) FROM passport_version WHERE product_id = ?", product)
-                                            .number(session)
-                                    + 1);
+                    long at = Math.max(unitOfWork.now(), passportVersionRepository.lastWrittenAt(product) + 1);
                     CanonicalJson common = CanonicalJson.EMPTY
                             .with("t", "passport")
                             .with("at", at)
@@ -95,7 +95,7 @@ public class VersionCommitter {
                             .map(version -> seal(
                                     version,
                                     common,
-                                    schemas.computeIfAbsent(version.schema(), schema -> store(session, schema))))
+                                    schemas.computeIfAbsent(version.schema(), schema -> store(schema))))
                             .toList();
                     anchors.put(
                             new Lot(
@@ -108,19 +108,14 @@ public class VersionCommitter {
                             committed);
                 });
         long submission = outbox.add(
-                session,
-                by.brand(),
-                by.party(),
-                "passport",
-                unitOfWork.user(),
-                List.<Statement>copyOf(anchors.keySet()));
-        anchors.forEach((anchor, committed) -> insert(session, anchor, committed, submission, by.partner()));
+                by.brand(), by.party(), "passport", unitOfWork.user(), List.<Statement>copyOf(anchors.keySet()));
+        anchors.forEach((anchor, committed) -> insert(anchor, committed, submission, by.partner()));
         return submission;
     }
 
-    private StoredSchema store(Session session, PassportSchema schema) {
+    private StoredSchema store(PassportSchema schema) {
         return new StoredSchema(
-                documentRepository.storeDocument(session, schema.json()),
+                documentRepository.storeDocument(schema.json()),
                 schema.fields().stream().collect(Collectors.toMap(FieldDefinition::id, FieldDefinition::access)));
     }
 
@@ -146,7 +141,7 @@ public class VersionCommitter {
                 openings);
     }
 
-    private static void insert(Session session, Lot anchor, List<Sealed> committed, long submission, String partner) {
+    private void insert(Lot anchor, List<Sealed> committed, long submission, String partner) {
         List<Hash> leaves = committed.stream().map(Sealed::leaf).toList();
         List<List<Hash>> paths =
                 leaves.stream().<List<Hash>>map(leaf -> new ArrayList<>()).toList();
@@ -171,11 +166,7 @@ public class VersionCommitter {
                     one.version().serial(),
                     partner));
         }
-        Sql.insert(
-                session,
-                "INSERT INTO passport_version (subject, written_at, product_id, granularity, pack, header, openings, anchor, anchor_index, anchor_size, anchor_path, outbox_id, serial, written_by)",
-                rows,
-                "");
+        passportVersionRepository.insertAll(rows);
     }
 
     /** Gives each leaf its {@link LogTree#inclusion} path while hashing the tree once, and returns the root. */

@@ -125,7 +125,7 @@ public class PassportImporter implements Importer {
         List<String> products =
                 rows.stream().map(one -> one.subject().productId()).distinct().toList();
         unitOfWork
-                .inDatabaseOf(target.author().brand(), session -> writing.otherPacks(session, declared, products))
+                .inDatabaseOf(target.author().brand(), () -> writing.otherPacks(declared, products))
                 .forEach(check::fault);
         List<SubjectRow> changed = changed(rows, target, language, check);
         return run -> write(changed, target, language, run);
@@ -168,8 +168,7 @@ public class PassportImporter implements Importer {
             check.progress(from);
             List<WritingPassports.Located> portion = portion(rows, from);
             stored.clear();
-            stored.putAll(
-                    unitOfWork.inDatabaseOf(target.author().brand(), session -> writing.stored(session, portion)));
+            stored.putAll(unitOfWork.inDatabaseOf(target.author().brand(), () -> writing.stored(portion)));
             for (int at = 0; at < portion.size(); at++) {
                 SubjectRow one = rows.get(from + at);
                 List<FieldFault> forbidden = target.author()

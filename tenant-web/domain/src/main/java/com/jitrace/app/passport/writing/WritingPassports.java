@@ -4,14 +4,13 @@ import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportRun;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.author.PassportAuthor;
 import com.jitrace.app.passport.author.PassportAuthors;
 import com.jitrace.app.passport.format.PassportChange;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjects;
-import com.jitrace.app.passport.version.PassportDraft;
+import com.jitrace.app.passport.version.PassportDraftRepository;
 import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.passport.version.PassportVersionRepository;
 import com.jitrace.app.passport.version.VersionCommitter;
@@ -31,7 +30,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Writes new versions of a brand's passports for the brand or a permitted partner, all of a request or none. The pack may be "" while only one with a passport is on. */
 @ApplicationScoped
@@ -46,6 +44,8 @@ public class WritingPassports {
     private final PassportSubjects subjects;
     private final PassportVersionRepository passportVersionRepository;
     private final VersionCommitter committer;
+    private final PassportDraftRepository passportDraftRepository;
+    private final PassportWritingQueries passportWritingQueries;
 
     @Inject
     WritingPassports(
@@ -53,12 +53,16 @@ public class WritingPassports {
             PassportAuthors authors,
             PassportSubjects subjects,
             PassportVersionRepository passportVersionRepository,
-            VersionCommitter committer) {
+            VersionCommitter committer,
+            PassportDraftRepository passportDraftRepository,
+            PassportWritingQueries passportWritingQueries) {
         this.unitOfWork = unitOfWork;
         this.authors = authors;
         this.subjects = subjects;
         this.passportVersionRepository = passportVersionRepository;
         this.committer = committer;
+        this.passportDraftRepository = passportDraftRepository;
+        this.passportWritingQueries = passportWritingQueries;
     }
 
     /** The passports that the user can write. */
@@ -99,10 +103,10 @@ public class WritingPassports {
     private ImportRun discardingDraft(PassportSubject subject) {
         return new ImportRun() {
             @Override
-            public ListOutcome portion(Session session, Supplier<ListOutcome> write) {
+            public ListOutcome portion(Supplier<ListOutcome> write) {
                 ListOutcome outcome = write.get();
                 if (outcome instanceof ListOutcome.Stored) {
-                    PassportDraft.store(session, subject, "", Map.of(), unitOfWork.now());
+                    passportDraftRepository.store(subject, "", Map.of(), unitOfWork.now());
                 }
                 return outcome;
             }
@@ -112,7 +116,7 @@ public class WritingPassports {
     private List<FieldFault> warnings(WriteTarget target, Located located, Language language) {
         return unitOfWork.readDatabaseOf(
                 target.author().brand(),
-                session -> plan(session, target, List.of(located), language).warnings());
+                () -> plan(target, List.of(located), language).warnings());
     }
 
     /** Replaces the subject's draft, even by values that could not be published yet. Without values it discards the draft. */
@@ -129,14 +133,10 @@ public class WritingPassports {
             }
             return !faults.isEmpty()
                     ? new PassportOutcome.NotWritten(faults)
-                    : unitOfWork.inOwnDatabase(session -> {
-                        PassportDraft.store(
-                                session,
-                                located.subject(),
-                                target.declared().pack().id(),
-                                change.values(),
-                                unitOfWork.now());
-                        VersionPlan plan = plan(session, target, List.of(located), language);
+                    : unitOfWork.inTransaction(() -> {
+                        passportDraftRepository.store(
+                                located.subject(), target.declared().pack().id(), change.values(), unitOfWork.now());
+                        VersionPlan plan = plan(target, List.of(located), language);
                         return new PassportOutcome.Drafted(
                                 Stream.concat(plan.faults().stream(), plan.warnings().stream())
                                         .toList());
@@ -205,62 +205,49 @@ public class WritingPassports {
         }
         subjects.announce(located.stream().map(Located::subject).toList());
         if (author.isBrand()) {
-            return unitOfWork.inOwnDatabase(
-                    session -> run.portion(session, () -> commit(session, target, located, language)));
+            return unitOfWork.inTransaction(() -> run.portion(() -> commit(target, located, language)));
         }
         // a partner's job is in its own database
-        ListOutcome ofJob = unitOfWork.inOwnDatabase(session -> run.portion(session, () -> ListOutcome.Stored.NOTHING));
+        ListOutcome ofJob = unitOfWork.inTransaction(() -> run.portion(() -> ListOutcome.Stored.NOTHING));
         return ofJob instanceof ListOutcome.Stored
-                ? unitOfWork.inDatabaseOf(author.brand(), session -> commit(session, target, located, language))
+                ? unitOfWork.inDatabaseOf(author.brand(), () -> commit(target, located, language))
                 : ofJob;
     }
 
     /** A partner cannot read the brand's submissions, so it is told none. */
-    private ListOutcome commit(Session session, WriteTarget target, List<Located> located, Language language) {
+    private ListOutcome commit(WriteTarget target, List<Located> located, Language language) {
         List<FieldFault> faults =
-                new ArrayList<>(otherPacks(session, target.declared(), lockProducts(session, located)));
-        VersionPlan plan = plan(session, target, located, language);
+                new ArrayList<>(otherPacks(target.declared(), passportWritingQueries.lockProducts(located)));
+        VersionPlan plan = plan(target, located, language);
         faults.addAll(plan.faults());
         if (!faults.isEmpty()) {
             return new ListOutcome.NotStored(faults);
         } else if (plan.versions().isEmpty()) {
             return ListOutcome.Stored.NOTHING;
         }
-        long submission = committer.commit(session, target.author().publisher(), plan.versions());
+        long submission = committer.commit(target.author().publisher(), plan.versions());
         return new ListOutcome.Stored(
                 List.of(), plan.versions().size(), 0, target.author().isBrand() ? List.of(submission) : List.of());
     }
 
-    private VersionPlan plan(Session session, WriteTarget target, List<Located> located, Language language) {
-        Map<String, PassportVersion> stored = stored(session, located);
+    private VersionPlan plan(WriteTarget target, List<Located> located, Language language) {
+        Map<String, PassportVersion> stored = stored(located);
         VersionPlan plan = new VersionPlan(target.declared(), language, key -> Optional.ofNullable(stored.get(key)));
         located.forEach(one -> plan.add(one.subject(), one.change()));
         return plan;
     }
 
-    List<FieldFault> otherPacks(Session session, DeclaredPassport declared, List<String> products) {
+    List<FieldFault> otherPacks(DeclaredPassport declared, List<String> products) {
         return products.stream()
-                .flatMap(product -> passportVersionRepository.packOf(session, product).stream())
+                .flatMap(product -> passportVersionRepository.packOf(product).stream())
                 .filter(pack -> !pack.equals(declared.pack().id()))
                 .map(pack -> FieldFault.of("pack", "passports.other-pack", pack))
                 .toList();
     }
 
     /** The newest versions of these subjects, their lots and their models. */
-    Map<String, PassportVersion> stored(Session session, List<Located> located) {
+    Map<String, PassportVersion> stored(List<Located> located) {
         return passportVersionRepository.latestByKey(
-                session,
                 located.stream().flatMap(one -> one.subject().keys().stream()).collect(Collectors.toSet()));
-    }
-
-    /** Before anything is read, so that each version builds on the one before. */
-    private static List<String> lockProducts(Session session, List<Located> located) {
-        return Sql.of(
-                        "SELECT id FROM product WHERE id IN (?) ORDER BY id FOR UPDATE",
-                        located.stream()
-                                .map(one -> one.subject().productId())
-                                .distinct()
-                                .toList())
-                .texts(session);
     }
 }

@@ -15,6 +15,7 @@ import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.Translated;
 import com.jitrace.chain.entry.Act;
@@ -25,10 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * Builds parts into items, takes them out, counts them into stock and scraps them. Parts that do not fit the bill of material or that this
@@ -67,6 +66,11 @@ public class AssemblingItems {
     private final BenchMovements movements;
     private final CountedFlows flows;
     private final ReadModelQueries readModelQueries;
+    private final BenchStepRepository benchStepRepository;
+    private final BillOfMaterialRepository billOfMaterialRepository;
+    private final BlockedParts.Factory blockedPartsFactory;
+    private final PartHoldRepository partHoldRepository;
+    private final PartQueries partQueries;
 
     @Inject
     AssemblingItems(
@@ -75,13 +79,23 @@ public class AssemblingItems {
             LotPicker picker,
             BenchMovements movements,
             CountedFlows flows,
-            ReadModelQueries readModelQueries) {
+            ReadModelQueries readModelQueries,
+            BenchStepRepository benchStepRepository,
+            BillOfMaterialRepository billOfMaterialRepository,
+            BlockedParts.Factory blockedPartsFactory,
+            PartHoldRepository partHoldRepository,
+            PartQueries partQueries) {
         this.readModelQueries = readModelQueries;
         this.unitOfWork = unitOfWork;
         this.reader = reader;
         this.picker = picker;
         this.movements = movements;
         this.flows = flows;
+        this.benchStepRepository = benchStepRepository;
+        this.billOfMaterialRepository = billOfMaterialRepository;
+        this.blockedPartsFactory = blockedPartsFactory;
+        this.partHoldRepository = partHoldRepository;
+        this.partQueries = partQueries;
     }
 
     /** Compares the scanned parts with the bill of material; writes nothing. */
@@ -89,16 +103,16 @@ public class AssemblingItems {
         if (scanned.tooMuch()) {
             return new AsBuilt(List.of(), List.of(new Refusal("", "capture.too-many-items")));
         }
-        LotPicker.Picked picked = picked(scanned, (session, own) -> picker.fromStock(session, own, scanned));
+        LotPicker.Picked picked = picked(scanned, own -> picker.fromStock(own, scanned));
         return compare(look(picked), picked, whole, Optional.empty());
     }
 
-    private LotPicker.Picked picked(Scanned scanned, BiFunction<Session, Set<String>, LotPicker.Picked> pick) {
+    private LotPicker.Picked picked(Scanned scanned, Function<Set<String>, LotPicker.Picked> pick) {
         if (scanned.counted().isEmpty()) {
             return new LotPicker.Picked(scanned, List.of(), Set.of(), List.of());
         }
         Set<String> own = picker.ownParties(unitOfWork.user().organisation());
-        return unitOfWork.inOwnDatabase(session -> pick.apply(session, own));
+        return unitOfWork.inTransaction(() -> pick.apply(own));
     }
 
     private AssemblySnapshot look(LotPicker.Picked picked) {
@@ -141,9 +155,9 @@ public class AssemblingItems {
         String region = where.map(PlaceInput::region).orElse("");
         return unitOfWork.inDatabaseOf(
                 item.brand(),
-                session -> built.and(
-                                new PartRefusals(new BlockedParts(session, readModelQueries), unitOfWork.now(), region).of(bench))
-                        .withUsed(new PartHistory(session, bench).used()));
+                () -> built.and(new PartRefusals(blockedPartsFactory.create(readModelQueries), unitOfWork.now(), region)
+                                .of(bench))
+                        .withUsed(new PartHistory(partQueries, bench).used()));
     }
 
     /** A brand's own item is recorded as made with its first parts. */
@@ -154,15 +168,15 @@ public class AssemblingItems {
 
     /** Parts and lots that a contract manufacturer holds back itself; its brand does not know of them. */
     private List<Refusal> heldByBuilder(AssemblySnapshot bench) {
-        return unitOfWork.inOwnDatabase(session -> {
-            PartHoldRepository holds = new PartHoldRepository(session);
+        return unitOfWork.inTransaction(() -> {
             List<Refusal> held = new ArrayList<>();
             bench.parts().stream()
-                    .filter(part -> !holds.on(part.state().lot(), part.ref(), part.index(), part.index())
+                    .filter(part -> !partHoldRepository
+                            .on(part.state().lot(), part.ref(), part.index(), part.index())
                             .isEmpty())
                     .forEach(part -> held.add(new Refusal(part.code(), "assembly.on-hold")));
             bench.counted().stream()
-                    .filter(some -> !holds.on(some.lot(), "", 0, 0).isEmpty())
+                    .filter(some -> !partHoldRepository.on(some.lot(), "", 0, 0).isEmpty())
                     .forEach(some -> held.add(new Refusal(some.lot(), "assembly.on-hold")));
             return held;
         });
@@ -171,7 +185,7 @@ public class AssemblingItems {
     /** The bill comes from the brand's database, also when another organisation builds the product. */
     private Bill bill(AssemblySnapshot.Piece item) {
         return unitOfWork
-                .inDatabaseOf(item.brand(), session -> new BillOfMaterialRepository(session).of(item.productId()))
+                .inDatabaseOf(item.brand(), () -> billOfMaterialRepository.of(item.productId()))
                 .orElse(new Bill(item.productId(), 0, List.of()));
     }
 
@@ -184,7 +198,7 @@ public class AssemblingItems {
         if (scanned.tooMuch()) {
             return refused(new Refusal("", "capture.too-many-items"));
         }
-        LotPicker.Picked picked = picked(scanned, (session, own) -> picker.fromStock(session, own, scanned));
+        LotPicker.Picked picked = picked(scanned, own -> picker.fromStock(own, scanned));
         AssemblySnapshot bench = look(picked);
         AsBuilt built = compare(bench, picked, whole, where);
         Recorded recorded = built.refusals().isEmpty() && bench.item().isPresent()
@@ -221,9 +235,8 @@ public class AssemblingItems {
         if (alone.item().isEmpty()) {
             return new Recorded.NotRecorded(alone.refusals());
         }
-        LotPicker.Picked picked = picked(
-                scanned,
-                (session, own) -> picker.fromItem(session, scanned, alone.item().get()));
+        LotPicker.Picked picked =
+                picked(scanned, own -> picker.fromItem(scanned, alone.item().get()));
         AssemblySnapshot bench = look(picked);
         List<Refusal> refusals = new ArrayList<>(bench.refusals());
         refusals.addAll(picked.refusals());
@@ -260,12 +273,12 @@ public class AssemblingItems {
                 : Optional.of(new Refusal(item.code(), sold ? AsBuilt.SOLD : "assembly.item-not-here"));
     }
 
-    private Consumer<Session> step(BenchStep.Kind kind, String words, List<AssemblySnapshot.Piece> items) {
+    private Runnable step(BenchStep.Kind kind, String words, List<AssemblySnapshot.Piece> items) {
         BenchStep step = new BenchStep(kind, words.strip(), unitOfWork.user().displayName(), unitOfWork.now());
-        return session -> items.forEach(item -> step.keep(session, item));
+        return () -> items.forEach(item -> benchStepRepository.insert(step, item));
     }
 
-    private static AssemblyRecorder.Work work(AssemblySnapshot bench, Consumer<Session> alongside) {
+    private static AssemblyRecorder.Work work(AssemblySnapshot bench, Runnable alongside) {
         List<AssemblyRecorder.Amount> counted = bench.counted().stream()
                 .map(some -> new AssemblyRecorder.Amount(some.lot(), some.quantity()))
                 .toList();

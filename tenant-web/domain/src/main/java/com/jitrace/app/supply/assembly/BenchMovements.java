@@ -28,10 +28,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Asks the rules for movements about the work at a bench, and records it if they allow it. */
 @ApplicationScoped
@@ -44,6 +42,7 @@ class BenchMovements {
     private final SelectionResolver resolver;
     private final MovementRules rules;
     private final AssemblyRecorder recorder;
+    private final PartQueries partQueries;
 
     @Inject
     BenchMovements(
@@ -51,12 +50,14 @@ class BenchMovements {
             Organisations organisations,
             SelectionResolver resolver,
             MovementRules rules,
-            AssemblyRecorder recorder) {
+            AssemblyRecorder recorder,
+            PartQueries partQueries) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.resolver = resolver;
         this.rules = rules;
         this.recorder = recorder;
+        this.partQueries = partQueries;
     }
 
     /** Builds parts into the item, or takes them out; the holder of the item then holds them. */
@@ -87,20 +88,20 @@ class BenchMovements {
                     products,
                     work.parts().size()));
         }
-        return record(act, where, shares, session -> recorder.build(session, who, act, where, share, work));
+        return record(act, where, shares, () -> recorder.build(who, act, where, share, work));
     }
 
     /** @param alongside runs in the transaction that records it */
-    Recorded scrap(Selection.Codes items, Optional<PlaceInput> where, Consumer<Session> alongside) {
+    Recorded scrap(Selection.Codes items, Optional<PlaceInput> where, Runnable alongside) {
         SignedIn who = unitOfWork.user();
         ResolvedSelection resolved = resolver.resolve(who.organisation(), items);
         if (!resolved.refusals().isEmpty()) {
             return new Recorded.NotRecorded(resolved.refusals());
         }
-        return record(Act.DESTROY, where, resolved.shares(), session -> {
-            Recorded recorded = recorder.scrap(session, who, where, resolved.shares());
+        return record(Act.DESTROY, where, resolved.shares(), () -> {
+            Recorded recorded = recorder.scrap(who, where, resolved.shares());
             if (recorded instanceof Recorded.Waiting) {
-                alongside.accept(session);
+                alongside.run();
             }
             return recorded;
         });
@@ -119,26 +120,20 @@ class BenchMovements {
     /** @param lot its id on the chain */
     Recorded count(Party party, String lot, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
         SignedIn who = unitOfWork.user();
-        Set<String> product = unitOfWork.inOwnDatabase(session -> new PartQueries(session)
-                .lot(lot)
-                .map(found -> Set.of(found.productId()))
-                .orElse(Set.of()));
+        Set<String> product = unitOfWork.inTransaction(() ->
+                partQueries.lot(lot).map(found -> Set.of(found.productId())).orElse(Set.of()));
         return record(
                 Act.STOCK,
                 where,
                 List.of(pieces(party, product, flow)),
-                session -> recorder.count(session, who, where, pieces(party, Set.of(), flow), lot, flow));
+                () -> recorder.count(who, where, pieces(party, Set.of(), flow), lot, flow));
     }
 
     Recorded countLabelled(
             Party party, String product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
         SignedIn who = unitOfWork.user();
         BrandShare pieces = pieces(party, Set.of(product), flow);
-        return record(
-                Act.STOCK,
-                where,
-                List.of(pieces),
-                session -> recorder.countLabelled(session, who, where, pieces, label, flow));
+        return record(Act.STOCK, where, List.of(pieces), () -> recorder.countLabelled(who, where, pieces, label, flow));
     }
 
     private static BrandShare pieces(Party party, Set<String> products, AssemblyRecorder.Flow flow) {
@@ -146,8 +141,7 @@ class BenchMovements {
         return new BrandShare(party, party.tenant().equals(party.organisation()), NO_CODES, products, count);
     }
 
-    private Recorded record(
-            Act act, Optional<PlaceInput> where, List<BrandShare> shares, Function<Session, Recorded> write) {
+    private Recorded record(Act act, Optional<PlaceInput> where, List<BrandShare> shares, Supplier<Recorded> write) {
         OrganisationId self = unitOfWork.user().organisation();
         Ruling ruling = rules.judge(self, Movement.of(Movement.Procedure.ASSEMBLY, act, where, shares));
         if (!ruling.refusals().isEmpty()) {

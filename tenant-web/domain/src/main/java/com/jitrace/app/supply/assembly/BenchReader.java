@@ -10,8 +10,8 @@ import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.ItemName;
@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Reads what this organisation knows of the item, the parts and the lots on a bench. */
 @ApplicationScoped
@@ -38,6 +37,7 @@ class BenchReader {
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
     private final CountedLots lots;
+    private final PartQueries partQueries;
 
     @Inject
     BenchReader(
@@ -45,12 +45,14 @@ class BenchReader {
             VisibleCodes visibleCodes,
             CodeLookup codeLookup,
             ReadModelQueries readModelQueries,
-            CountedLots lots) {
+            CountedLots lots,
+            PartQueries partQueries) {
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
         this.lots = lots;
+        this.partQueries = partQueries;
     }
 
     /** What this organisation knows of these codes and lots; writes nothing. */
@@ -94,14 +96,10 @@ class BenchReader {
         Set<String> own = Set.copyOf(lots.ownParties(self));
         AssemblySnapshot bench = unitOfWork.inDatabaseOf(
                 self,
-                session -> new AssemblySnapshot(
-                        built.map(found -> piece(session, own, found)),
-                        onBench.values().stream()
-                                .map(part -> piece(session, own, part))
-                                .toList(),
-                        counted.stream()
-                                .map(some -> lots.counted(session, own, some))
-                                .toList(),
+                () -> new AssemblySnapshot(
+                        built.map(found -> piece(own, found)),
+                        onBench.values().stream().map(part -> piece(own, part)).toList(),
+                        counted.stream().map(some -> lots.counted(own, some)).toList(),
                         Map.of(),
                         refusals));
         return bench.item().map(piece -> bench.withInside(inside(self, piece))).orElse(bench);
@@ -112,17 +110,17 @@ class BenchReader {
 
     /** Pieces that are in an item already, by product, as far as this organisation may see them. */
     private Map<String, Long> inside(OrganisationId self, AssemblySnapshot.Piece item) {
-        Inside known = unitOfWork.inDatabaseOf(self, session -> {
+        Inside known = unitOfWork.inDatabaseOf(self, () -> {
             Map<String, Long> byRef = new TreeMap<>();
             Map<String, Long> byProduct = new TreeMap<>();
-            PartQueries genealogy = new PartQueries(session);
-            genealogy.partsOf(item.ref(), item.index(), INSIDE_ROWS_MAX).stream()
+
+            partQueries.partsOf(item.ref(), item.index(), INSIDE_ROWS_MAX).stream()
                     .filter(PartUse::inside)
                     .forEach(use -> byRef.merge(use.ref(), (long) use.count(), Long::sum));
-            genealogy
+            partQueries
                     .countedIn(item.name())
                     .forEach((lot, pieces) ->
-                            genealogy.lot(lot).ifPresent(one -> byProduct.merge(one.productId(), pieces, Long::sum)));
+                            partQueries.lot(lot).ifPresent(one -> byProduct.merge(one.productId(), pieces, Long::sum)));
             return new Inside(byRef, byProduct);
         });
         Map<String, Long> inside = new TreeMap<>(known.byProduct());
@@ -140,9 +138,9 @@ class BenchReader {
         return new NamedPart(codeLookup.label(item.code()), item.batch(), item.index());
     }
 
-    private AssemblySnapshot.Piece piece(Session session, Set<String> own, NamedPart part) {
+    private AssemblySnapshot.Piece piece(Set<String> own, NamedPart part) {
         IssuedBatch batch = part.batch();
-        ItemState state = readModelQueries.state(session, batch.ref(), part.index());
+        ItemState state = readModelQueries.state(batch.ref(), part.index());
         boolean held = own.contains(state.custodian()) && state.addressee().isEmpty();
         return new AssemblySnapshot.Piece(
                 part.name(), batch.ref(), part.index(), batch.productId(), batch.brand(), state, held);

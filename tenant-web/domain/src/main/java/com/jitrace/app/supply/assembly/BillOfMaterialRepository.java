@@ -2,6 +2,8 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Tracing;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -11,7 +13,16 @@ import java.util.Set;
 import org.hibernate.Session;
 
 /** A brand's bills of material, in the caller's transaction on its database. */
-record BillOfMaterialRepository(Session session) {
+@Dependent
+class BillOfMaterialRepository {
+
+    private final Session session;
+
+    @Inject
+    BillOfMaterialRepository(Session session) {
+        this.session = session;
+    }
+
     /** The newest version. */
     Optional<Bill> of(String product) {
         return newest(product).map(this::bill);

@@ -28,12 +28,21 @@ class BlockedContentsRule implements MovementRule {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
+    private final BlockedContents.Factory blockedContentsFactory;
+    private final PartQueries partQueries;
 
     @Inject
-    BlockedContentsRule(Databases databases, ReadModelQueries readModelQueries, QueryCache cache) {
+    BlockedContentsRule(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            QueryCache cache,
+            BlockedContents.Factory blockedContentsFactory,
+            PartQueries partQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.cache = cache;
+        this.blockedContentsFactory = blockedContentsFactory;
+        this.partQueries = partQueries;
     }
 
     @Override
@@ -57,19 +66,15 @@ class BlockedContentsRule implements MovementRule {
     /** The brand's database has every assembly of its goods, and its holds. */
     private IntStream blocked(OrganisationId brand, BatchItems items) {
         String ref = items.batch();
-        if (!databases.read(
-                brand,
-                session -> cache.get(
-                        session,
-                        PartQueries.HAS_CONTENTS,
-                        List.of(ref),
-                        () -> new PartQueries(session).hasContents(ref)))) {
+        if (!databases.readOnly(
+                brand, () -> cache.get(PartQueries.HAS_CONTENTS, List.of(ref), () -> partQueries.hasContents(ref)))) {
             return IntStream.empty();
         }
         List<Ranges.Range> ranges = items.ranges().ranges();
-        BitSet blocked = databases.of(
+        BitSet blocked = databases.inTransaction(
                 brand,
-                session -> new BlockedContents(session, readModelQueries)
+                () -> blockedContentsFactory
+                        .create(readModelQueries)
                         .among(
                                 ref,
                                 new Run.Span(

@@ -18,7 +18,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Records the final check of built items, after which they may leave, and reads what was done with an item. */
 @ApplicationScoped
@@ -30,6 +29,7 @@ public class CheckingItems {
     private final BenchMovements movements;
     private final CurrentUser user;
     private final Clock clock;
+    private final BenchStepRepository benchStepRepository;
 
     @Inject
     CheckingItems(
@@ -38,13 +38,15 @@ public class CheckingItems {
             UnfinishedItems unfinished,
             BenchMovements movements,
             CurrentUser user,
-            Clock clock) {
+            Clock clock,
+            BenchStepRepository benchStepRepository) {
         this.databases = databases;
         this.reader = reader;
         this.unfinished = unfinished;
         this.movements = movements;
         this.user = user;
         this.clock = clock;
+        this.benchStepRepository = benchStepRepository;
     }
 
     /** Releases all these items or none; they are released if the result has no refusal. */
@@ -58,24 +60,23 @@ public class CheckingItems {
         SignedIn who = user.required();
         AssemblySnapshot bench = reader.look(codes.getFirst(), codes, List.of());
         Ruling ofRules = movements.judgeRelease(codes);
-        return databases.of(who.organisation(), session -> {
+        return databases.inTransaction(who.organisation(), () -> {
             List<Refusal> refusals = Stream.concat(
                             bench.refusals().stream().distinct(),
                             bench.parts().stream()
-                                    .flatMap(item ->
-                                            fault(session, item).map(code -> new Refusal(item.code(), code)).stream()))
+                                    .flatMap(item -> fault(item).map(code -> new Refusal(item.code(), code)).stream()))
                     .toList();
             if (refusals.isEmpty() && ofRules.refusals().isEmpty()) {
                 bench.parts()
-                        .forEach(item -> new BenchStep(
-                                        BenchStep.Kind.CHECKED, words.strip(), who.displayName(), clock.millis())
-                                .keep(session, item));
+                        .forEach(item -> benchStepRepository.insert(
+                                new BenchStep(BenchStep.Kind.CHECKED, words.strip(), who.displayName(), clock.millis()),
+                                item));
             }
             return refusals.isEmpty() ? ofRules : Ruling.of(refusals);
         });
     }
 
-    private Optional<String> fault(Session session, AssemblySnapshot.Piece item) {
+    private Optional<String> fault(AssemblySnapshot.Piece item) {
         if (item.state().status().equals(ItemState.ISSUED)) {
             return Optional.of("assembly.check-not-built");
         }
@@ -83,7 +84,7 @@ public class CheckingItems {
             return Optional.of("assembly.item-not-here");
         }
         BlockReason obstacle = unfinished
-                .among(session, Act.SELL, item.ref(), new Run.Span(item.index(), item.index()))
+                .among(Act.SELL, item.ref(), new Run.Span(item.index(), item.index()))
                 .get(item.index());
         if (obstacle == null) {
             return Optional.of("assembly.check-needless");
@@ -98,6 +99,6 @@ public class CheckingItems {
     /** Oldest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<BenchStep> steps(String ref, int index) {
-        return databases.of(user.required().organisation(), session -> BenchStep.of(session, ref, index));
+        return databases.inTransaction(user.required().organisation(), () -> benchStepRepository.ofItem(ref, index));
     }
 }

@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.lot.MaterialRepository;
+import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
@@ -31,38 +31,42 @@ class CountedFlows {
     private static final int LABEL_CHARACTERS_MAX = 40;
 
     private final UnitOfWork unitOfWork;
-    private final Catalogue catalogue;
+
     private final Organisations organisations;
     private final Partners partners;
     private final BenchMovements movements;
     private final LotRepository lotRepository;
+    private final ProductRepository productRepository;
+    private final MaterialRepository materialRepository;
 
     @Inject
     CountedFlows(
             UnitOfWork unitOfWork,
-            Catalogue catalogue,
             Organisations organisations,
             Partners partners,
             BenchMovements movements,
-            LotRepository lotRepository) {
+            LotRepository lotRepository,
+            ProductRepository productRepository,
+            MaterialRepository materialRepository) {
         this.lotRepository = lotRepository;
         this.unitOfWork = unitOfWork;
-        this.catalogue = catalogue;
+
         this.organisations = organisations;
         this.partners = partners;
         this.movements = movements;
+        this.productRepository = productRepository;
+        this.materialRepository = materialRepository;
     }
 
     Recorded ofOwnLot(String product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
         if (label.isBlank() || label.trim().length() > LABEL_CHARACTERS_MAX) {
             return refused(label, "capture.lot-form");
         }
-        if (!unitOfWork.inOwnDatabase(
-                session -> catalogue.find(session, product).isPresent())) {
+        if (!unitOfWork.inTransaction(() -> productRepository.find(product).isPresent())) {
             return refused(product, "assembly.bill-product");
         }
-        Optional<LocalDate> known = unitOfWork.inOwnDatabase(session ->
-                lotRepository.find(session, product, label).flatMap(lot -> lot.days().expires()));
+        Optional<LocalDate> known = unitOfWork.inTransaction(() ->
+                lotRepository.find(product, label).flatMap(lot -> lot.days().expires()));
         if (!flow.expires().isBlank()
                 && (flow.lastDay().isEmpty() || (known.isPresent() && !known.equals(flow.lastDay())))) {
             return new Recorded.NotRecorded(List.of(
@@ -104,9 +108,7 @@ class CountedFlows {
             return refused("", "capture.not-a-partner");
         }
         long quantity = CountedLots.count(
-                unitOfWork.readDatabaseOf(brand, session -> unit.apply(new MaterialRepository(session))),
-                flow.quantity(),
-                flow.typed());
+                unitOfWork.readDatabaseOf(brand, () -> unit.apply(materialRepository)), flow.quantity(), flow.typed());
         if (quantity == 0) {
             return refused(flow.typed(), CountedLots.UNREADABLE);
         }

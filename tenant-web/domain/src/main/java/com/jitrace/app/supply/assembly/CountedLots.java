@@ -1,18 +1,18 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.lot.MaterialRepository;
+import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CountedStock;
@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Reads how many pieces without codes this organisation's parties hold. */
 @ApplicationScoped
@@ -44,12 +43,24 @@ public class CountedLots {
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final LotRepository lotRepository;
+    private final ProductRepository productRepository;
+    private final MaterialRepository materialRepository;
+    private final PartQueries partQueries;
 
     @Inject
-    CountedLots(UnitOfWork unitOfWork, Organisations organisations, LotRepository lotRepository) {
+    CountedLots(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            LotRepository lotRepository,
+            ProductRepository productRepository,
+            MaterialRepository materialRepository,
+            PartQueries partQueries) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.lotRepository = lotRepository;
+        this.productRepository = productRepository;
+        this.materialRepository = materialRepository;
+        this.partQueries = partQueries;
     }
 
     /** The ids of the parties whose stock counts as this organisation's. Call it outside transactions. */
@@ -65,53 +76,55 @@ public class CountedLots {
     }
 
     /** Of several products' lots with one label, the one in stock is meant. */
-    AssemblySnapshot.Counted counted(Session session, Set<String> own, AssemblyRecorder.Amount some) {
-        PartQueries genealogy = new PartQueries(session);
+    AssemblySnapshot.Counted counted(Set<String> own, AssemblyRecorder.Amount some) {
+
         ToLongFunction<String> there = id -> own.stream()
-                .flatMap(party -> genealogy.stock(id, party).stream())
+                .flatMap(party -> partQueries.stock(id, party).stream())
                 .mapToLong(CountedStock::qty)
                 .sum();
         String lot = some.lot().matches("[0-9a-f]{32}")
                 ? some.lot()
-                : lotRepository.labelled(session, some.lot().trim()).stream()
+                : lotRepository.labelled(some.lot().trim()).stream()
                         .map(ProductionLot::id)
                         .min(Comparator.comparing(id -> there.applyAsLong(id) == 0))
                         .orElse(some.lot());
         return new AssemblySnapshot.Counted(
                 lot,
-                genealogy.lot(Sql.ascii(lot)).map(CertifiedLot::productId).orElse(""),
-                count(new MaterialRepository(session).ofLot(lot), some.quantity(), some.typed()),
-                there.applyAsLong(Sql.ascii(lot)));
+                partQueries
+                        .lot(AsciiColumn.searchValue(lot))
+                        .map(CertifiedLot::productId)
+                        .orElse(""),
+                count(materialRepository.ofLot(lot), some.quantity(), some.typed()),
+                there.applyAsLong(AsciiColumn.searchValue(lot)));
     }
 
     /** Only its brand knows the label, unit and days of a lot. */
     List<Balance> balances() {
         return organisations.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
                 .flatMap(party -> {
-                    List<CountedStock> held =
-                            unitOfWork.inOwnDatabase(session -> new PartQueries(session).stockAt(party.id()));
+                    List<CountedStock> held = unitOfWork.inTransaction(() -> partQueries.stockAt(party.id()));
                     return held.isEmpty()
                             ? Stream.empty()
                             : unitOfWork
                                     .inDatabaseOf(
                                             party.tenant(),
-                                            session -> held.stream()
-                                                    .map(some -> balance(session, party, some))
+                                            () -> held.stream()
+                                                    .map(some -> balance(party, some))
                                                     .toList())
                                     .stream();
                 })
                 .toList();
     }
 
-    private static Balance balance(Session session, Party holder, CountedStock some) {
-        Optional<ProductionLot> lot = Optional.ofNullable(session.find(ProductionLot.class, some.lot()));
+    private Balance balance(Party holder, CountedStock some) {
+        Optional<ProductionLot> lot = lotRepository.findProductionLot(some.lot());
         Optional<ProductionLot> own = lot.filter(any -> holder.tenant().equals(holder.organisation()));
         return new Balance(
                 some.lot(),
                 own.map(ProductionLot::label).orElse(""),
                 own.map(ProductionLot::productId).orElse(""),
                 some.qty(),
-                new MaterialRepository(session).ofLot(some.lot()),
+                materialRepository.ofLot(some.lot()),
                 lot.map(ProductionLot::days).orElse(LotDays.NONE));
     }
 
@@ -120,15 +133,14 @@ public class CountedLots {
         return !id.matches("[0-9a-f]{32}")
                 ? id
                 : unitOfWork
-                        .inOwnDatabase(session -> lotRepository.label(session, id))
+                        .inTransaction(() -> lotRepository.label(id))
                         .or(() ->
                                 organisations
                                         .parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED)
                                         .stream()
                                         .flatMap(party -> unitOfWork
                                                 .inDatabaseOf(
-                                                        party.tenant(),
-                                                        session -> Catalogue.names(session, List.of(id)))
+                                                        party.tenant(), () -> productRepository.names(List.of(id)))
                                                 .stream())
                                         .findFirst())
                         .orElse(id);

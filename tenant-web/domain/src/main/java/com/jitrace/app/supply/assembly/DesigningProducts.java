@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.MaterialRepository;
+import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -31,64 +31,77 @@ public class DesigningProducts {
     public record NotSaved(String code) implements Saving {}
 
     private final Databases databases;
-    private final Catalogue catalogue;
+
     private final CurrentUser user;
     private final Clock clock;
     private final Ids ids;
+    private final ProductRepository productRepository;
+    private final MaterialRepository materialRepository;
+    private final BillOfMaterialRepository billOfMaterialRepository;
 
     @Inject
-    DesigningProducts(Databases databases, Catalogue catalogue, CurrentUser user, Clock clock, Ids ids) {
+    DesigningProducts(
+            Databases databases,
+            CurrentUser user,
+            Clock clock,
+            Ids ids,
+            ProductRepository productRepository,
+            MaterialRepository materialRepository,
+            BillOfMaterialRepository billOfMaterialRepository) {
         this.databases = databases;
-        this.catalogue = catalogue;
+
         this.user = user;
         this.clock = clock;
         this.ids = ids;
+        this.productRepository = productRepository;
+        this.materialRepository = materialRepository;
+        this.billOfMaterialRepository = billOfMaterialRepository;
     }
 
     /** The newest bill of a product; version 0 when it has none, empty when this brand has no such product. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public Optional<Bill> find(String product) {
-        return databases.of(
+        return databases.inTransaction(
                 user.required().organisation(),
-                session -> catalogue
-                        .find(session, product)
-                        .map(known -> new BillOfMaterialRepository(session).of(product).orElse(new Bill(product, 0, List.of()))));
+                () -> productRepository
+                        .find(product)
+                        .map(known -> billOfMaterialRepository.of(product).orElse(new Bill(product, 0, List.of()))));
     }
 
     /** The unit in which the lines of this part number count. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public MaterialUnit unit(String part) {
-        return databases.read(user.required().organisation(), session -> new MaterialRepository(session).ofProduct(part));
+        return databases.readOnly(user.required().organisation(), () -> materialRepository.ofProduct(part));
     }
 
     /** Every version of a product's bill, newest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<BillOfMaterial> versions(String product) {
-        return databases.of(user.required().organisation(), session -> new BillOfMaterialRepository(session).versions(product));
+        return databases.inTransaction(
+                user.required().organisation(), () -> billOfMaterialRepository.versions(product));
     }
 
     /** A preview for the brand: the parts that the product's page would show for an item built today according to the bill. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<ShownPart> sample(String product) {
         long now = clock.millis();
-        return databases.of(
+        return databases.inTransaction(
                 user.required().organisation(),
-                session -> new BillOfMaterialRepository(session)
-                        .of(product).map(Bill::lines).orElse(List.of()).stream()
-                                .filter(Bill.Line::shown)
-                                .map(line -> new ShownPart(
-                                        catalogue
-                                                .find(session, line.part())
-                                                .map(Product::name)
-                                                .orElse(""),
-                                        line.quantity(),
-                                        new ShownPart.BuiltIn(now, now),
-                                        ShownPart.Maker.UNTOLD,
-                                        ShownPart.Condition.IN_ORDER,
-                                        line.unit(),
-                                        false,
-                                        false))
-                                .toList());
+                () -> billOfMaterialRepository.of(product).map(Bill::lines).orElse(List.of()).stream()
+                        .filter(Bill.Line::shown)
+                        .map(line -> new ShownPart(
+                                productRepository
+                                        .find(line.part())
+                                        .map(Product::name)
+                                        .orElse(""),
+                                line.quantity(),
+                                new ShownPart.BuiltIn(now, now),
+                                ShownPart.Maker.UNTOLD,
+                                ShownPart.Condition.IN_ORDER,
+                                line.unit(),
+                                false,
+                                false))
+                        .toList());
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
@@ -98,20 +111,24 @@ public class DesigningProducts {
         if (fault.isPresent()) {
             return new NotSaved(fault.get());
         }
-        return databases.of(who.organisation(), session -> {
-            BillOfMaterialRepository bills = new BillOfMaterialRepository(session);
-            if (catalogue.find(session, product).isEmpty()) {
+        return databases.inTransaction(who.organisation(), () -> {
+            if (productRepository.find(product).isEmpty()) {
                 return new NotSaved("assembly.bill-product");
             } else if (!lines.stream()
-                    .allMatch(line -> catalogue.find(session, line.part()).isPresent())) {
+                    .allMatch(line -> productRepository.find(line.part()).isPresent())) {
                 return new NotSaved("assembly.bill-part");
-            } else if (bills.within(product, lines)) {
+            } else if (billOfMaterialRepository.within(product, lines)) {
                 return new NotSaved("assembly.bill-circle");
             }
-            int version = bills.newest(product).map(BillOfMaterial::version).orElse(0) + 1;
+            int version = billOfMaterialRepository
+                            .newest(product)
+                            .map(BillOfMaterial::version)
+                            .orElse(0)
+                    + 1;
             String id = ids.next();
             Bill bill = new Bill(product, version, lines);
-            bills.keep(new BillOfMaterial(id, product, version, who.accountId(), clock.millis()), bill);
+            billOfMaterialRepository.keep(
+                    new BillOfMaterial(id, product, version, who.accountId(), clock.millis()), bill);
             return new Saved(bill);
         });
     }

@@ -6,13 +6,13 @@ import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Assemble;
@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.hibernate.Session;
 
 /** Turns "so many pieces of a supplier's lot" into parts: such pieces have codes on the chain, but need not carry them. */
 @ApplicationScoped
@@ -49,14 +48,27 @@ class LotPicker {
     private final LotRepository lotRepository;
 
     private final Outbox outbox;
+    private final BlockedParts.Factory blockedPartsFactory;
+    private final PartRepository partRepository;
+    private final PartQueries partQueries;
 
     @Inject
-    LotPicker(Organisations organisations, ReadModelQueries readModelQueries, LotRepository lotRepository, Outbox outbox) {
+    LotPicker(
+            Organisations organisations,
+            ReadModelQueries readModelQueries,
+            LotRepository lotRepository,
+            Outbox outbox,
+            BlockedParts.Factory blockedPartsFactory,
+            PartRepository partRepository,
+            PartQueries partQueries) {
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.lotRepository = lotRepository;
 
         this.outbox = outbox;
+        this.blockedPartsFactory = blockedPartsFactory;
+        this.partRepository = partRepository;
+        this.partQueries = partQueries;
     }
 
     /** Call it outside transactions. */
@@ -65,26 +77,22 @@ class LotPicker {
     }
 
     /** Picks the first usable pieces in the stock of these parties. */
-    Picked fromStock(Session session, Set<String> own, AssemblingItems.Scanned scanned) {
-        return pick(session, scanned, ref -> usable(session, own, ref));
+    Picked fromStock(Set<String> own, AssemblingItems.Scanned scanned) {
+        return pick(scanned, ref -> usable(own, ref));
     }
 
     /** Picks pieces that are in the item. */
-    Picked fromItem(Session session, AssemblingItems.Scanned scanned, AssemblySnapshot.Piece item) {
-        return pick(session, scanned, ref -> {
+    Picked fromItem(AssemblingItems.Scanned scanned, AssemblySnapshot.Piece item) {
+        return pick(scanned, ref -> {
             BitSet inside = new BitSet();
-            Sql.of(
-                            "SELECT part_first, part_last FROM rm_part WHERE parent_ref = ? AND parent_index = ? AND part_ref = ? AND out_leaf = 0",
-                            item.ref(),
-                            item.index(),
-                            ref)
-                    .list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)))
+            partQueries
+                    .partsFromBatch(item.ref(), item.index(), ref)
                     .forEach(span -> inside.set(span.first(), span.last() + 1));
             return inside;
         });
     }
 
-    private Picked pick(Session session, AssemblingItems.Scanned scanned, Function<String, BitSet> source) {
+    private Picked pick(AssemblingItems.Scanned scanned, Function<String, BitSet> source) {
         List<ItemName> parts = new ArrayList<>();
         List<AssemblyRecorder.Amount> counted = new ArrayList<>();
         Set<String> products = new HashSet<>();
@@ -92,8 +100,8 @@ class LotPicker {
         Map<String, BitSet> available = new HashMap<>();
         for (AssemblyRecorder.Amount amount : scanned.counted()) {
             List<StoredRecord> records = amount.quantity() > 0
-                            && lotRepository.labelled(session, amount.lot().trim()).isEmpty()
-                    ? new PartRepository(session).numbered(amount.lot().trim())
+                            && lotRepository.labelled(amount.lot().trim()).isEmpty()
+                    ? partRepository.numbered(amount.lot().trim())
                     : List.of();
             if (records.isEmpty()) {
                 counted.add(amount);
@@ -132,12 +140,12 @@ class LotPicker {
                 new AssemblingItems.Scanned(scanned.item(), scanned.parts(), counted), parts, products, refusals);
     }
 
-    private BitSet usable(Session session, Set<String> own, String ref) {
+    private BitSet usable(Set<String> own, String ref) {
         BitSet free = new BitSet();
-        BlockedParts blocked = new BlockedParts(session, readModelQueries);
+        BlockedParts blocked = blockedPartsFactory.create(readModelQueries);
         String product =
-                readModelQueries.batch(session, ref).map(CertifiedBatch::productId).orElse("");
-        for (Run run : readModelQueries.runs(session, ref)) {
+                readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
+        for (Run run : readModelQueries.runs(ref)) {
             ItemState state = run.state();
             if (state.status().equals(ItemState.RELEASED)
                     && own.contains(state.custodian())
@@ -147,7 +155,7 @@ class LotPicker {
             }
         }
         // the pieces of the previous item may not be on the chain yet
-        outbox.onTheirWay(session, List.of(), DECISIONS_MAX).stream()
+        outbox.onTheirWay(List.of(), DECISIONS_MAX).stream()
                 .map(Outbox.OnTheWay::statements)
                 .flatMap(List::stream)
                 .filter(Assemble.class::isInstance)

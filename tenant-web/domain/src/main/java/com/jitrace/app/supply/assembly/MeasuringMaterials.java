@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.assembly;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.lot.MaterialRepository;
+import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.table.FieldFault;
@@ -23,26 +23,38 @@ public class MeasuringMaterials {
     public record MeasuredMaterial(String product, String name, MaterialUnit unit) {}
 
     private final UnitOfWork unitOfWork;
-    private final Catalogue catalogue;
+
     private final LotRepository lotRepository;
+    private final ProductRepository productRepository;
+    private final MaterialRepository materialRepository;
+    private final BillOfMaterialRepository billOfMaterialRepository;
 
     @Inject
-    MeasuringMaterials(UnitOfWork unitOfWork, Catalogue catalogue, LotRepository lotRepository) {
+    MeasuringMaterials(
+            UnitOfWork unitOfWork,
+            LotRepository lotRepository,
+            ProductRepository productRepository,
+            MaterialRepository materialRepository,
+            BillOfMaterialRepository billOfMaterialRepository) {
         this.unitOfWork = unitOfWork;
-        this.catalogue = catalogue;
+
         this.lotRepository = lotRepository;
+        this.productRepository = productRepository;
+        this.materialRepository = materialRepository;
+        this.billOfMaterialRepository = billOfMaterialRepository;
     }
 
     /** Those that have a unit, or that a bill traces by lot; by name. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<MeasuredMaterial> all() {
-        return unitOfWork.inOwnDatabase(session -> {
-            MaterialRepository units = new MaterialRepository(session);
+        return unitOfWork.inTransaction(() -> {
             return Stream.concat(
-                            units.products().stream(), new BillOfMaterialRepository(session).partsInUse(List.of(Tracing.LOT)).stream())
+                            materialRepository.products().stream(),
+                            billOfMaterialRepository.partsInUse(List.of(Tracing.LOT)).stream())
                     .distinct()
-                    .flatMap(id -> catalogue.find(session, id).stream())
-                    .map(product -> new MeasuredMaterial(product.id(), product.name(), units.ofProduct(product.id())))
+                    .flatMap(id -> productRepository.find(id).stream())
+                    .map(product -> new MeasuredMaterial(
+                            product.id(), product.name(), materialRepository.ofProduct(product.id())))
                     .sorted(Comparator.comparing(MeasuredMaterial::name))
                     .toList();
         });
@@ -50,18 +62,17 @@ public class MeasuringMaterials {
 
     /** Returns the faults. A unit is fixed once the product has a lot or is on a bill, because their numbers would change their meaning. */
     public List<FieldFault> setUnit(String product, MaterialUnit unit) {
-        return unitOfWork.inOwnDatabase(session -> {
-            MaterialRepository units = new MaterialRepository(session);
-            if (catalogue.find(session, Sql.ascii(product)).isEmpty()) {
+        return unitOfWork.inTransaction(() -> {
+            if (productRepository.find(AsciiColumn.searchValue(product)).isEmpty()) {
                 return List.of(FieldFault.of("product", "assembly.bill-product"));
-            } else if (units.ofProduct(product) != unit
-                    && (!lotRepository.of(session, product).isEmpty()
-                            || new BillOfMaterialRepository(session)
+            } else if (materialRepository.ofProduct(product) != unit
+                    && (!lotRepository.of(product).isEmpty()
+                            || billOfMaterialRepository
                                     .partsInUse(List.of(Tracing.values()))
                                     .contains(product))) {
                 return List.of(FieldFault.of("unit", "material.in-use"));
             }
-            units.set(product, unit);
+            materialRepository.set(product, unit);
             return List.of();
         });
     }

@@ -7,10 +7,9 @@ import java.util.BitSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** What the database of their brand says about the earlier use of the parts on a bench, in the caller's transaction. */
-record PartHistory(Session session, AssemblySnapshot bench) {
+record PartHistory(PartQueries partQueries, AssemblySnapshot bench) {
     /** As they are printed. */
     List<String> used() {
         return bench.parts().stream()
@@ -22,8 +21,8 @@ record PartHistory(Session session, AssemblySnapshot bench) {
                     IntSummaryStatistics indexes = parts.stream()
                             .mapToInt(AssemblySnapshot.Piece::index)
                             .summaryStatistics();
-                    BitSet used = new PartQueries(session)
-                            .used(parts.getFirst().ref(), new Run.Span(indexes.getMin(), indexes.getMax()));
+                    BitSet used =
+                            partQueries.used(parts.getFirst().ref(), new Run.Span(indexes.getMin(), indexes.getMax()));
                     return parts.stream().filter(part -> used.get(part.index())).map(AssemblySnapshot.Piece::code);
                 })
                 .toList();

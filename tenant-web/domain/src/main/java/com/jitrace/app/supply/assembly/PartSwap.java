@@ -4,8 +4,8 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /**
  * One part out of a sold item, and another in. Its methods run in a transaction on the brand's database.
@@ -46,9 +45,14 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
         REMAINS
     }
 
-    Optional<Refusal> obstacle(Session session, ReadModelQueries readModelQueries, long now) {
-        ItemState spare = readModelQueries.state(session, newPart.ref(), newPart.index());
-        if (new PartQueries(session)
+    Optional<Refusal> obstacle(
+            BillOfMaterialRepository billOfMaterialRepository,
+            BlockedParts.Factory blockedPartsFactory,
+            PartQueries partQueries,
+            ReadModelQueries readModelQueries,
+            long now) {
+        ItemState spare = readModelQueries.state(newPart.ref(), newPart.index());
+        if (partQueries
                 .inside(oldPart.ref(), new Run.Span(oldPart.index(), oldPart.index()), item.ref(), item.index())
                 .isEmpty()) {
             return refusal(oldPart, "repair.not-inside");
@@ -57,50 +61,57 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
                 || !spare.addressee().isEmpty()) {
             return refusal(newPart, "assembly.not-here");
         }
-        return new PartRefusals(new BlockedParts(session, readModelQueries), now, "")
+        return new PartRefusals(blockedPartsFactory.create(readModelQueries), now, "")
                 .of(newPart, spare)
-                .or(() -> isInside || fits(session) ? Optional.empty() : refusal(newPart, "repair.other-part"));
+                .or(() -> isInside || fits(billOfMaterialRepository)
+                        ? Optional.empty()
+                        : refusal(newPart, "repair.other-part"));
     }
 
     /** The same part number, or one of the present bill if that no longer has the old one. */
-    private boolean fits(Session session) {
-        List<String> designed = new BillOfMaterialRepository(session)
-                .of(item.productId()).stream()
-                        .flatMap(bill -> bill.lines().stream())
-                        .map(Bill.Line::part)
-                        .toList();
+    private boolean fits(BillOfMaterialRepository billOfMaterialRepository) {
+        List<String> designed = billOfMaterialRepository.of(item.productId()).stream()
+                .flatMap(bill -> bill.lines().stream())
+                .map(Bill.Line::part)
+                .toList();
         return newPart.productId().equals(oldPart.productId())
                 || (designed.contains(newPart.productId()) && !designed.contains(oldPart.productId()));
     }
 
     /** The chain lifts a recall for one item only where that was recalled by its number. */
-    RecallAfterSwap recall(Session session, ReadModelQueries readModelQueries) {
-        List<RecallFlag> ofItem = recalls(session, readModelQueries, item);
+    RecallAfterSwap recall(
+            AssemblyQueries assemblyQueries,
+            BlockedParts.Factory blockedPartsFactory,
+            PartQueries partQueries,
+            ReadModelQueries readModelQueries) {
+        List<RecallFlag> ofItem = assemblyQueries.recalls(readModelQueries, item);
         if (ofItem.isEmpty()) {
             return RecallAfterSwap.NONE;
         }
-        Set<String> noticesOfPart = recalls(session, readModelQueries, oldPart).stream()
+        Set<String> noticesOfPart = assemblyQueries.recalls(readModelQueries, oldPart).stream()
                 .map(RecallFlag::doc)
                 .filter(notice -> !notice.isEmpty())
                 .collect(Collectors.toSet());
         boolean becauseOfPart = ofItem.stream()
                 .allMatch(flag -> flag.target().scope().equals("items") && noticesOfPart.contains(flag.doc()));
-        return !isInside && becauseOfPart && !hasAnotherRecalledPart(session, readModelQueries)
+        return !isInside && becauseOfPart && !hasAnotherRecalledPart(blockedPartsFactory, partQueries, readModelQueries)
                 ? RecallAfterSwap.SETTLED
                 : RecallAfterSwap.REMAINS;
     }
 
-    private boolean hasAnotherRecalledPart(Session session, ReadModelQueries readModelQueries) {
-        BlockedParts blocked = new BlockedParts(session, readModelQueries);
-        List<PartUse> uses = new PartQueries(session).partsOf(item.ref(), item.index(), PARTS_MAX);
+    private boolean hasAnotherRecalledPart(
+            BlockedParts.Factory blockedPartsFactory, PartQueries partQueries, ReadModelQueries readModelQueries) {
+        BlockedParts blocked = blockedPartsFactory.create(readModelQueries);
+        List<PartUse> uses = partQueries.partsOf(item.ref(), item.index(), PARTS_MAX);
         return uses.size() >= PARTS_MAX
                 || uses.stream().filter(PartUse::inside).anyMatch(use -> {
-                    String product = readModelQueries.batch(session, use.ref())
+                    String product = readModelQueries
+                            .batch(use.ref())
                             .map(CertifiedBatch::productId)
                             .orElse("");
                     Run.Span span = use.parts();
                     return Run.within(
-                                    readModelQueries.runs(session, use.ref(), span.first(), span.last()),
+                                    readModelQueries.runs(use.ref(), span.first(), span.last()),
                                     span.first(),
                                     span.last())
                             .stream()
@@ -135,10 +146,6 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
             all.add(new Lift(new Scope.OfItems(only(item)), Optional.empty(), Optional.empty()));
         }
         return all;
-    }
-
-    private static List<RecallFlag> recalls(Session session, ReadModelQueries readModelQueries, IssuedItem one) {
-        return readModelQueries.recalls(session, one.productId(), one.ref(), one.index());
     }
 
     private static Optional<Refusal> refusal(IssuedItem part, String code) {

@@ -10,6 +10,8 @@ import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.ItemName;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -23,7 +25,8 @@ import java.util.stream.IntStream;
 import org.hibernate.Session;
 
 /** Reads the parts of one item that the brand shows to everyone, with one query in the caller's transaction on the brand's database. */
-public record ShownPartQueries(Session session) {
+@Dependent
+public class ShownPartQueries {
     private static final String SHOWN_LINES = """
             JOIN bill_line l ON l.part_id = %s AND l.shown AND l.bill_id =
               (SELECT m.id FROM bill_of_material m WHERE m.product_id = ? ORDER BY m.version DESC LIMIT 1)
@@ -75,6 +78,17 @@ public record ShownPartQueries(Session session) {
             ) s JOIN product n ON n.id = s.part_id GROUP BY s.part_id, n.name ORDER BY n.name, s.part_id
             """;
 
+    private final Session session;
+    private final BillOfMaterialRepository billOfMaterialRepository;
+    private final PartQueries partQueries;
+
+    @Inject
+    ShownPartQueries(Session session, BillOfMaterialRepository billOfMaterialRepository, PartQueries partQueries) {
+        this.session = session;
+        this.billOfMaterialRepository = billOfMaterialRepository;
+        this.partQueries = partQueries;
+    }
+
     /**
      * The shown parts that are in the item now, by name.
      *
@@ -118,14 +132,13 @@ public record ShownPartQueries(Session session) {
 
     /** The first few of each shown part number that have codes. */
     public List<ItemName> withCodes(String product, String ref, int index, int eachMax) {
-        Set<String> shown = new BillOfMaterialRepository(session)
-                .of(product).stream()
-                        .flatMap(bill -> bill.lines().stream())
-                        .filter(Bill.Line::shown)
-                        .map(Bill.Line::part)
-                        .collect(Collectors.toSet());
-        Map<String, List<PartQueries.CodedContent>> byPart = new PartQueries(session)
-                .codedContents(ref, new Run.Span(index, index)).stream()
+        Set<String> shown = billOfMaterialRepository.of(product).stream()
+                .flatMap(bill -> bill.lines().stream())
+                .filter(Bill.Line::shown)
+                .map(Bill.Line::part)
+                .collect(Collectors.toSet());
+        Map<String, List<PartQueries.CodedContent>> byPart =
+                partQueries.codedContents(ref, new Run.Span(index, index)).stream()
                         .collect(Collectors.groupingBy(
                                 some -> Optional.ofNullable(session.find(CertifiedBatch.class, some.ref()))
                                         .map(CertifiedBatch::productId)

@@ -10,8 +10,10 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Details;
@@ -20,9 +22,8 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Records a {@link PartSwap} in the brand's name, because the chain lets only the brand work on a sold item. The caller has checked the user's right. */
 @ApplicationScoped
@@ -54,6 +55,10 @@ public class SwappingParts {
     private final Projector projector;
     private final ReadModelQueries readModelQueries;
     private final Outbox outbox;
+    private final AssemblyQueries assemblyQueries;
+    private final BillOfMaterialRepository billOfMaterialRepository;
+    private final BlockedParts.Factory blockedPartsFactory;
+    private final PartQueries partQueries;
 
     @Inject
     SwappingParts(
@@ -62,20 +67,28 @@ public class SwappingParts {
             MovementRules rules,
             Projector projector,
             ReadModelQueries readModelQueries,
-            Outbox outbox) {
+            Outbox outbox,
+            AssemblyQueries assemblyQueries,
+            BillOfMaterialRepository billOfMaterialRepository,
+            BlockedParts.Factory blockedPartsFactory,
+            PartQueries partQueries) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.rules = rules;
         this.projector = projector;
         this.readModelQueries = readModelQueries;
         this.outbox = outbox;
+        this.assemblyQueries = assemblyQueries;
+        this.billOfMaterialRepository = billOfMaterialRepository;
+        this.blockedPartsFactory = blockedPartsFactory;
+        this.partQueries = partQueries;
     }
 
     /**
      * @param ofGate what a receiving gate has against the new part
      * @param alongside runs in the transaction that records it
      */
-    public Outcome swap(PartSwap swap, Optional<Refusal> ofGate, BiConsumer<Session, Swapped> alongside) {
+    public Outcome swap(PartSwap swap, Optional<Refusal> ofGate, Consumer<Swapped> alongside) {
         OrganisationId brand = swap.item().brand();
         Party party = organisations.ownParty(brand).orElseThrow();
         projector.follow(brand);
@@ -84,23 +97,28 @@ public class SwappingParts {
                 .toList();
         Ruling ruling =
                 rules.judge(brand, Movement.of(Movement.Procedure.ASSEMBLY, Act.ASSEMBLE, Optional.empty(), shares));
-        return unitOfWork.inDatabaseOf(brand, session -> {
-            if (outbox.onTheirWay(session, List.of(), PENDING_ROWS_MAX).stream()
+        return unitOfWork.inDatabaseOf(brand, () -> {
+            if (outbox.onTheirWay(List.of(), PENDING_ROWS_MAX).stream()
                     .flatMap(row -> row.statements().stream())
                     .anyMatch(swap::collidesWith)) {
                 return new NotSwapped("", "repair.pending");
             }
-            List<Refusal> refusals = swap.obstacle(session, readModelQueries, unitOfWork.now())
+            List<Refusal> refusals = swap.obstacle(
+                            billOfMaterialRepository,
+                            blockedPartsFactory,
+                            partQueries,
+                            readModelQueries,
+                            unitOfWork.now())
                     .or(() -> ofGate)
                     .map(List::of)
                     .orElse(ruling.refusals());
             if (!refusals.isEmpty()) {
                 return new NotSwapped(refusals);
             }
-            PartSwap.RecallAfterSwap recall = swap.recall(session, readModelQueries);
+            PartSwap.RecallAfterSwap recall =
+                    swap.recall(assemblyQueries, blockedPartsFactory, partQueries, readModelQueries);
             Swapped swapped = new Swapped(
                     outbox.add(
-                            session,
                             brand,
                             party.id(),
                             Act.ASSEMBLE.written(),
@@ -108,7 +126,7 @@ public class SwappingParts {
                             swap.statements(party.id(), recall, Details.none().withAt(unitOfWork.now()))),
                     recall,
                     ruling.findings());
-            alongside.accept(session, swapped);
+            alongside.accept(swapped);
             return swapped;
         });
     }

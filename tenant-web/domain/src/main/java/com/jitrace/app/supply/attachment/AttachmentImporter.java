@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.goods.media.ArchiveRepository;
 import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -46,14 +47,20 @@ public class AttachmentImporter implements Importer {
     private final AttachmentAccess access;
     private final AttachmentPlanner planner;
     private final AttachmentWriter writer;
+    private final ArchiveRepository archiveRepository;
 
     @Inject
     AttachmentImporter(
-            UnitOfWork unitOfWork, AttachmentAccess access, AttachmentPlanner planner, AttachmentWriter writer) {
+            UnitOfWork unitOfWork,
+            AttachmentAccess access,
+            AttachmentPlanner planner,
+            AttachmentWriter writer,
+            ArchiveRepository archiveRepository) {
         this.unitOfWork = unitOfWork;
         this.access = access;
         this.planner = planner;
         this.writer = writer;
+        this.archiveRepository = archiveRepository;
     }
 
     /**
@@ -93,7 +100,8 @@ public class AttachmentImporter implements Importer {
     public Writer check(FileCheck check) throws UnreadableTable {
         AttachmentScope scope =
                 access.find(check.options().text(PARTY)).orElseThrow(() -> new UnreadableTable("attachment.no-brand"));
-        FileArchive archive = FileArchive.of(unitOfWork, check.options().text(FileArchive.OPTION));
+        FileArchive archive =
+                FileArchive.of(archiveRepository, unitOfWork, check.options().text(FileArchive.OPTION));
         List<AttachmentRequest> requests = new ArrayList<>();
         for (FieldRow row : check.wholeRows()) {
             if (row.text("file").isEmpty()) {
@@ -118,7 +126,7 @@ public class AttachmentImporter implements Importer {
             // they are stored in the brand's database, and the sheet in the sender's; a repetition finds them and adds
             // none
             ListOutcome outcome = writer.write(plan);
-            return unitOfWork.inOwnDatabase(session -> run.whole(session, () -> outcome));
+            return unitOfWork.inTransaction(() -> run.whole(() -> outcome));
         };
     }
 

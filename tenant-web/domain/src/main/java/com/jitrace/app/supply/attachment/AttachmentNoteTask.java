@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.Outcome;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,35 +22,45 @@ class AttachmentNoteTask implements Chore {
     private final Organisations organisations;
     private final Outbox outbox;
     private final ChainGateway chain;
+    private final AttachmentRepository attachmentRepository;
+    private final OutboxRepository outboxRepository;
 
     @Inject
-    AttachmentNoteTask(UnitOfWork unitOfWork, Organisations organisations, Outbox outbox, ChainGateway chain) {
+    AttachmentNoteTask(
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            Outbox outbox,
+            ChainGateway chain,
+            AttachmentRepository attachmentRepository,
+            OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.outbox = outbox;
         this.chain = chain;
+        this.attachmentRepository = attachmentRepository;
+        this.outboxRepository = outboxRepository;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> new AttachmentRepository(session).firstDue(NEVER);
+        return look -> attachmentRepository.firstDue(NEVER);
     }
 
     @Override
     public void run(OrganisationId brand) {
         String party = organisations.brandParty(brand);
-        unitOfWork.inDatabaseOf(brand, session -> {
-            AttachmentRepository attachments = new AttachmentRepository(session);
-            for (long id : attachments.dueSubmissions(unitOfWork.now(), SUBMISSIONS_PER_RUN_MAX)) {
-                outbox.refused(session, id)
-                        .ifPresent(refused -> attachments.setResubmitted(
+        unitOfWork.inDatabaseOf(brand, () -> {
+            for (long id : attachmentRepository.dueSubmissions(unitOfWork.now(), SUBMISSIONS_PER_RUN_MAX)) {
+                outboxRepository
+                        .refused(id)
+                        .ifPresent(refused -> attachmentRepository.setResubmitted(
                                 id,
-                                outbox.addAgain(session, brand, party, refused.statements()),
+                                outbox.addAgain(brand, party, refused.statements()),
                                 unitOfWork.now() + AFTER_REFUSAL.toMillis()));
-                outbox.certified(session, id).ifPresent(sent -> {
+                outbox.certified(id).ifPresent(sent -> {
                     if (chain.outcome(sent.batchId()) instanceof Outcome.Final batch) {
                         // entries follow their batch's own leaf
-                        attachments.setFinal(id, batch.firstIndex() + 1 + sent.firstEntry());
+                        attachmentRepository.setFinal(id, batch.firstIndex() + 1 + sent.firstEntry());
                     }
                 });
             }

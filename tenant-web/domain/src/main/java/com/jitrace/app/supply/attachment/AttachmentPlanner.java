@@ -2,8 +2,8 @@ package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.media.MediaCleanupRepository;
 import com.jitrace.app.goods.media.MediaFile;
-import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -27,13 +27,23 @@ class AttachmentPlanner {
     private final VisibleCodes visibleCodes;
     private final SubjectQueries subjects;
     private final ChainRules rules;
+    private final MediaCleanupRepository mediaCleanupRepository;
+    private final AttachmentRepository attachmentRepository;
 
     @Inject
-    AttachmentPlanner(UnitOfWork unitOfWork, VisibleCodes visibleCodes, SubjectQueries subjects, ChainRules rules) {
+    AttachmentPlanner(
+            UnitOfWork unitOfWork,
+            VisibleCodes visibleCodes,
+            SubjectQueries subjects,
+            ChainRules rules,
+            MediaCleanupRepository mediaCleanupRepository,
+            AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
         this.visibleCodes = visibleCodes;
         this.subjects = subjects;
         this.rules = rules;
+        this.mediaCleanupRepository = mediaCleanupRepository;
+        this.attachmentRepository = attachmentRepository;
     }
 
     AttachmentPlan plan(AttachmentScope scope, List<AttachmentRequest> requests) {
@@ -41,18 +51,17 @@ class AttachmentPlanner {
             return new AttachmentPlan(scope, List.of(), List.of(FieldFault.of("", "attachment.chain-too-old")));
         }
         Map<String, IssuedItem> items = items(requests);
-        Set<String> uploaded = unitOfWork.inOwnDatabase(session ->
-                ProductFiles.findAll(
-                                session,
-                                requests.stream().map(AttachmentRequest::file).toList())
+        Set<String> uploaded = unitOfWork.inTransaction(() ->
+                mediaCleanupRepository
+                        .findAll(requests.stream().map(AttachmentRequest::file).toList())
                         .values()
                         .stream()
                         .filter(file -> !file.kind().isVideo())
                         .map(MediaFile::hash)
                         .collect(Collectors.toSet()));
-        return unitOfWork.readDatabaseOf(scope.brand(), session -> {
+        return unitOfWork.readDatabaseOf(scope.brand(), () -> {
             SubjectFinder finder = new SubjectFinder(scope, items, subjects);
-            List<FileAttachment> known = new AttachmentRepository(session).ofFiles(uploaded);
+            List<FileAttachment> known = attachmentRepository.ofFiles(uploaded);
             // only the brand may bring back what it withdrew
             Map<String, List<FileAttachment>> barred = known.stream()
                     .filter(one -> one.withdrawnAt() > 0 && !scope.isOwn())

@@ -30,6 +30,7 @@ public class AttachmentReader {
     private final HeldFileQueries heldFiles;
     private final SubjectQueries subjects;
     private final BatchOwnerRepository batchOwnerRepository;
+    private final AttachmentRepository attachmentRepository;
 
     @Inject
     AttachmentReader(
@@ -37,12 +38,14 @@ public class AttachmentReader {
             AttachmentAccess access,
             HeldFileQueries heldFiles,
             SubjectQueries subjects,
-            BatchOwnerRepository batchOwnerRepository) {
+            BatchOwnerRepository batchOwnerRepository,
+            AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
         this.access = access;
         this.heldFiles = heldFiles;
         this.subjects = subjects;
         this.batchOwnerRepository = batchOwnerRepository;
+        this.attachmentRepository = attachmentRepository;
     }
 
     /**
@@ -56,17 +59,16 @@ public class AttachmentReader {
                 .map(scope -> unitOfWork
                         .readDatabaseOf(
                                 scope.brand(),
-                                session -> new AttachmentRepository(session)
-                                        .page(scope.isOwn() ? "" : scope.party().id(), query))
-                        .load(some -> unitOfWork.readDatabaseOf(scope.brand(), session -> rows(scope, some))))
+                                () -> attachmentRepository.page(
+                                        scope.isOwn() ? "" : scope.party().id(), query))
+                        .load(some -> unitOfWork.readDatabaseOf(scope.brand(), () -> rows(scope, some))))
                 .orElseGet(() -> ListRows.of(List.of(), query));
     }
 
     /** Those that count for any of these items, newest first. */
     public List<AttachmentRow> ofItems(String ref, Run.Span items) {
         return scope(ref)
-                .map(scope ->
-                        unitOfWork.readDatabaseOf(scope.brand(), session -> rows(scope, visible(scope, ref, items))))
+                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), () -> rows(scope, visible(scope, ref, items))))
                 .orElse(List.of());
     }
 
@@ -87,7 +89,7 @@ public class AttachmentReader {
         return scope(ref)
                 .filter(AttachmentScope::isOwn)
                 .map(scope -> unitOfWork.readDatabaseOf(
-                        scope.brand(), session -> held(scope, ref, new Run.Span(index, index), records)))
+                        scope.brand(), () -> held(scope, ref, new Run.Span(index, index), records)))
                 .orElse(List.of());
     }
 
@@ -106,7 +108,7 @@ public class AttachmentReader {
     public Map<String, String> makers() {
         return access.find("")
                 .filter(AttachmentScope::isOwn)
-                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), session -> subjects.makers(scope)))
+                .map(scope -> unitOfWork.readDatabaseOf(scope.brand(), () -> subjects.makers(scope)))
                 .orElse(Map.of());
     }
 

@@ -7,6 +7,8 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -16,8 +18,16 @@ import java.util.stream.IntStream;
 import org.hibernate.Session;
 
 /** The attachments in a brand's database, in the caller's transaction. */
-record AttachmentRepository(Session session) {
+@Dependent
+class AttachmentRepository {
     private static final int VALUES_PER_QUERY_MAX = 1_000;
+
+    private final Session session;
+
+    @Inject
+    AttachmentRepository(Session session) {
+        this.session = session;
+    }
 
     /** @param outboxId the row that has their notes, in their order */
     void add(List<FileAttachment> attachments, long outboxId) {

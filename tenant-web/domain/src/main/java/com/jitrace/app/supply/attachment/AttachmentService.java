@@ -19,14 +19,20 @@ public class AttachmentService {
     private final AttachmentAccess access;
     private final AttachmentPlanner planner;
     private final AttachmentWriter writer;
+    private final AttachmentRepository attachmentRepository;
 
     @Inject
     AttachmentService(
-            UnitOfWork unitOfWork, AttachmentAccess access, AttachmentPlanner planner, AttachmentWriter writer) {
+            UnitOfWork unitOfWork,
+            AttachmentAccess access,
+            AttachmentPlanner planner,
+            AttachmentWriter writer,
+            AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
         this.access = access;
         this.planner = planner;
         this.writer = writer;
+        this.attachmentRepository = attachmentRepository;
     }
 
     /**
@@ -54,7 +60,7 @@ public class AttachmentService {
     /** The file counts no more, and stays in the list. Only the brand may, so that a supplier cannot take back what parts were accepted with. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public boolean withdraw(String id) {
-        return unitOfWork.inOwnDatabase(session -> new AttachmentRepository(session).withdraw(id, unitOfWork.now()));
+        return unitOfWork.inTransaction(() -> attachmentRepository.withdraw(id, unitOfWork.now()));
     }
 
     @Produces

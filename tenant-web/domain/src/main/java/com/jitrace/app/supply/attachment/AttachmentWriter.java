@@ -23,13 +23,20 @@ class AttachmentWriter {
     private final SharingFiles sharing;
     private final Organisations organisations;
     private final Outbox outbox;
+    private final AttachmentRepository attachmentRepository;
 
     @Inject
-    AttachmentWriter(UnitOfWork unitOfWork, SharingFiles sharing, Organisations organisations, Outbox outbox) {
+    AttachmentWriter(
+            UnitOfWork unitOfWork,
+            SharingFiles sharing,
+            Organisations organisations,
+            Outbox outbox,
+            AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
         this.sharing = sharing;
         this.organisations = organisations;
         this.outbox = outbox;
+        this.attachmentRepository = attachmentRepository;
     }
 
     /** Stores all new attachments of a plan, or none. The submissions are the brand's, so a partner is not told them. */
@@ -48,19 +55,18 @@ class AttachmentWriter {
         }
         // the brand signs, so that a consumer's proof needs no partner's authorisation
         String signer = organisations.brandParty(scope.brand());
-        List<Long> submissions = unitOfWork.inDatabaseOf(scope.brand(), session -> {
+        List<Long> submissions = unitOfWork.inDatabaseOf(scope.brand(), () -> {
             List<Long> rows = new ArrayList<>();
             for (int from = 0; from < added.size(); from += NOTES_PER_SUBMISSION_MAX) {
                 List<FileAttachment> some =
                         added.subList(from, Math.min(added.size(), from + NOTES_PER_SUBMISSION_MAX));
                 rows.add(outbox.add(
-                        session,
                         scope.brand(),
                         signer,
                         "attachment",
                         unitOfWork.user(),
                         some.stream().map(one -> new Note(one.id())).toList()));
-                new AttachmentRepository(session).add(some, rows.getLast());
+                attachmentRepository.add(some, rows.getLast());
             }
             return rows;
         });

@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.context.FileFacts;
+import com.jitrace.app.goods.media.MediaCleanupRepository;
 import com.jitrace.app.goods.media.MediaFile;
-import com.jitrace.app.goods.media.ProductFiles;
+import com.jitrace.app.supply.part.PartChainQueries;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.part.ReadingRecords;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.spi.packfile.PackFile;
@@ -21,10 +21,23 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class HeldFileQueries implements FileFacts {
     private final Session session;
+    private final MediaCleanupRepository mediaCleanupRepository;
+    private final AttachmentRepository attachmentRepository;
+    private final PartChainQueries partChainQueries;
+    private final PartRepository partRepository;
 
     @Inject
-    public HeldFileQueries(Session session) {
+    public HeldFileQueries(
+            Session session,
+            MediaCleanupRepository mediaCleanupRepository,
+            AttachmentRepository attachmentRepository,
+            PartChainQueries partChainQueries,
+            PartRepository partRepository) {
         this.session = session;
+        this.mediaCleanupRepository = mediaCleanupRepository;
+        this.attachmentRepository = attachmentRepository;
+        this.partChainQueries = partChainQueries;
+        this.partRepository = partRepository;
     }
 
     @Override
@@ -32,7 +45,7 @@ public class HeldFileQueries implements FileFacts {
         List<StoredRecord> records = records(ref, items);
         Set<String> held = held(records);
         return new HeldFiles(
-                new AttachmentRepository(session),
+                attachmentRepository,
                 new AttachmentKinds(rules.files()),
                 ref,
                 items,
@@ -43,36 +56,32 @@ public class HeldFileQueries implements FileFacts {
     /** Those on any of these items, their heats or these lots, newest first. */
     List<FileAttachment> attachments(String ref, Run.Span items, List<StoredRecord> records, Set<String> lots) {
         HeldFiles all = new HeldFiles(
-                new AttachmentRepository(session),
-                new AttachmentKinds(List.of()),
-                ref,
-                items,
-                records,
-                record -> false);
+                attachmentRepository, new AttachmentKinds(List.of()), ref, items, records, record -> false);
         return newestFirst(
                 Stream.concat(all.attachments(items).stream(), lots.stream().flatMap(lot -> all.ofLot(lot).stream())));
     }
 
     /** Those that a consumer's proof can lead to: on the item or its lot, with a final note. Newest first. */
     public List<FileAttachment> provable(String ref, int index, String lotId) {
-        AttachmentRepository repository = new AttachmentRepository(session);
+
         return newestFirst(Stream.concat(
-                        repository.ofItems(ref, new Run.Span(index, index)).stream(), repository.ofLot(lotId).stream())
+                        attachmentRepository.ofItems(ref, new Run.Span(index, index)).stream(),
+                        attachmentRepository.ofLot(lotId).stream())
                 .filter(one -> !one.isPending()));
     }
 
     /** Whether this file is or was attached to the record's parts. */
     public boolean isAttached(String file, StoredRecord record) {
         AttachmentSubject items = new AttachmentSubject.Items(record.ref(), record.first(), record.last());
-        return new AttachmentRepository(session)
-                .ofFiles(Set.of(file)).stream().anyMatch(one -> one.subject().overlaps(items));
+        return attachmentRepository.ofFiles(Set.of(file)).stream()
+                .anyMatch(one -> one.subject().overlaps(items));
     }
 
     /** Whether its file is attached to one item, and to nothing else. */
     public boolean isOfOneItem(FileAttachment attachment) {
         return attachment.subject() instanceof AttachmentSubject.Items items
                 && items.first() == items.last()
-                && new AttachmentRepository(session).isOnlyOf(attachment.file(), items);
+                && attachmentRepository.isOnlyOf(attachment.file(), items);
     }
 
     private static List<FileAttachment> newestFirst(Stream<FileAttachment> attachments) {
@@ -85,17 +94,15 @@ public class HeldFileQueries implements FileFacts {
     }
 
     List<StoredRecord> records(String ref, Run.Span items) {
-        return new PartRepository(session)
-                .records(ref, items.first(), items.last()).stream()
-                        .filter(record -> !ReadingRecords.refused(session, record))
-                        .toList();
+        return partRepository.records(ref, items.first(), items.last()).stream()
+                .filter(record -> !partChainQueries.refused(record))
+                .toList();
     }
 
     /** The certificates of these records that are here, and not only named. */
     Set<String> held(List<StoredRecord> records) {
-        return ProductFiles.findAll(
-                        session,
-                        records.stream().map(HeldFileQueries::certificate).toList())
+        return mediaCleanupRepository
+                .findAll(records.stream().map(HeldFileQueries::certificate).toList())
                 .values()
                 .stream()
                 .filter(MediaFile::isOfParts)

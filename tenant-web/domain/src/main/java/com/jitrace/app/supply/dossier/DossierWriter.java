@@ -11,6 +11,7 @@ import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.Trace;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.document.SealedStep;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.checkpoint.Certificate;
@@ -30,7 +31,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Proves entries to one checkpoint and writes them into a dossier, with the records and documents that they name. */
 @ApplicationScoped
@@ -50,19 +50,30 @@ class DossierWriter {
     private final NamedDocuments named;
     private final SecurityLog log;
     private final ToldEntries told;
+    private final PartRepository partRepository;
+    private final OpeningRepository openingRepository;
 
     @Inject
-    DossierWriter(ChainGateway chain, Databases databases, NamedDocuments named, SecurityLog log, ToldEntries told) {
+    DossierWriter(
+            ChainGateway chain,
+            Databases databases,
+            NamedDocuments named,
+            SecurityLog log,
+            ToldEntries told,
+            PartRepository partRepository,
+            OpeningRepository openingRepository) {
         this.told = told;
         this.chain = chain;
         this.databases = databases;
         this.named = named;
         this.log = log;
+        this.partRepository = partRepository;
+        this.openingRepository = openingRepository;
     }
 
     /** The entries about the goods of a trace that the organisation may see. */
     SortedSet<Long> leaves(OrganisationId self, Trace trace) {
-        return databases.of(self, session -> told.leaves(session, trace));
+        return databases.inTransaction(self, () -> told.leaves(trace));
     }
 
     /** Throws {@link com.jitrace.app.limit.Busy} when too many are written at the same time. */
@@ -92,11 +103,11 @@ class DossierWriter {
         SortedSet<String> hashes = texts.stream()
                 .flatMap(text -> NamedDocuments.hashes(text).stream())
                 .collect(Collectors.toCollection(java.util.TreeSet::new));
-        List<Opening> records = databases.of(self, session -> records(session, items, hashes));
+        List<Opening> records = databases.inTransaction(self, () -> records(items, hashes));
         records.forEach(record -> texts.add(NamedDocuments.text(record.canonicalValue())));
         List<CanonicalJson> opened = Stream.concat(
                         attachments.stream().flatMap(one -> Stream.of(one.document(), one.details())),
-                        databases.read(self, session -> sealedSteps(session, hashes)).stream())
+                        databases.readOnly(self, () -> sealedSteps(hashes)).stream())
                 .toList();
         opened.forEach(document -> texts.add(document.toString()));
         Optional<SortedMap<String, ItemDossier.Document>> documents = named.of(
@@ -129,8 +140,8 @@ class DossierWriter {
     }
 
     /** The documents of the own steps among these commitments; only the brand and a step's author have them. */
-    private static List<CanonicalJson> sealedSteps(Session session, SortedSet<String> commitments) {
-        return com.jitrace.app.sync.document.Opening.read(session, commitments).stream()
+    private List<CanonicalJson> sealedSteps(SortedSet<String> commitments) {
+        return openingRepository.findAll(commitments).stream()
                 .flatMap(opening -> SealedStep.of(opening).stream())
                 .flatMap(step -> Stream.concat(Stream.of(step.list()), step.values().stream()))
                 .toList();
@@ -145,10 +156,10 @@ class DossierWriter {
     }
 
     /** The records to which the entries refer. Records that the chain refused or does not have yet are left out. */
-    private static List<Opening> records(Session session, List<Origin.Stretch> items, SortedSet<String> named) {
-        PartRepository parts = new PartRepository(session);
+    private List<Opening> records(List<Origin.Stretch> items, SortedSet<String> named) {
+
         return items.stream()
-                .flatMap(some -> parts
+                .flatMap(some -> partRepository
                         .records(some.ref(), some.span().first(), some.span().last())
                         .stream())
                 .filter(record -> named.contains(record.commitment()))

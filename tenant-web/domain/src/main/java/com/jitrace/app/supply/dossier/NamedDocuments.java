@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.dossier;
 
 import com.jitrace.app.goods.media.Content;
+import com.jitrace.app.goods.media.MediaCleanupRepository;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -28,7 +29,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hibernate.Session;
 
 /**
  * Collects the documents to which entries and records refer by SHA-256, and those to which these documents refer, as far as the organisation has
@@ -61,12 +61,21 @@ class NamedDocuments {
     private final Databases databases;
     private final ProductFiles files;
     private final DocumentRepository documentRepository;
+    private final MediaCleanupRepository mediaCleanupRepository;
+    private final PartRepository partRepository;
 
     @Inject
-    NamedDocuments(Databases databases, ProductFiles files, DocumentRepository documentRepository) {
+    NamedDocuments(
+            Databases databases,
+            ProductFiles files,
+            DocumentRepository documentRepository,
+            MediaCleanupRepository mediaCleanupRepository,
+            PartRepository partRepository) {
         this.databases = databases;
         this.files = files;
         this.documentRepository = documentRepository;
+        this.mediaCleanupRepository = mediaCleanupRepository;
+        this.partRepository = partRepository;
     }
 
     /**
@@ -76,7 +85,7 @@ class NamedDocuments {
      */
     Optional<SortedMap<String, ItemDossier.Document>> of(
             OrganisationId self, Collection<String> texts, Map<String, String> titles) {
-        Found found = databases.of(self, session -> find(session, texts));
+        Found found = databases.inTransaction(self, () -> find(texts));
         found.titles().putAll(titles);
         long bytes = found.documents().values().stream()
                         .mapToLong(ItemDossier.Document::bytes)
@@ -95,7 +104,7 @@ class NamedDocuments {
         return Optional.of(found.documents());
     }
 
-    private Found find(Session session, Collection<String> texts) {
+    private Found find(Collection<String> texts) {
         Found found = new Found(new TreeMap<>(), new ArrayList<>(), new HashMap<>());
         Set<String> seen = new HashSet<>();
         Deque<String> open = new ArrayDeque<>();
@@ -103,8 +112,9 @@ class NamedDocuments {
         while (!open.isEmpty()) {
             String hash = open.remove();
             if (seen.add(hash)) {
-                Optional<CanonicalJson> document = documentRepository.document(session, hash)
-                        .or(() -> new PartRepository(session)
+                Optional<CanonicalJson> document = documentRepository
+                        .document(hash)
+                        .or(() -> partRepository
                                 .specificationOf(hash)
                                 .map(known -> known.specification().json()));
                 document.ifPresent(json -> {
@@ -113,7 +123,7 @@ class NamedDocuments {
                     collectTitles(json, found.titles());
                 });
                 if (document.isEmpty()) {
-                    files.find(session, hash).ifPresent(found.files()::add);
+                    mediaCleanupRepository.find(hash).ifPresent(found.files()::add);
                 }
             }
         }

@@ -10,7 +10,6 @@ import jakarta.inject.Inject;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.hibernate.Session;
 
 /** Collects the entries that made, moved, measured and assembled the items of a trace, as far as this organisation may see them. */
 @ApplicationScoped
@@ -23,7 +22,7 @@ class ToldEntries {
     }
 
     /** Log indices of the entries; sealed stops have none. */
-    SortedSet<Long> leaves(Session session, Trace trace) {
+    SortedSet<Long> leaves(Trace trace) {
         SortedSet<Long> leaves = new TreeSet<>();
         for (Node node : trace.nodes()) {
             if (node.content() instanceof Node.Sealed) {
@@ -35,10 +34,10 @@ class ToldEntries {
             }
             if (node.content() instanceof Node.Items items) {
                 String ref = items.items().ref();
-                leaves.addAll(readModelQueries.leavesOf(session, ref, items.items().span()));
-                Optional<CertifiedBatch> batch = readModelQueries.batch(session, ref);
+                leaves.addAll(readModelQueries.leavesOf(ref, items.items().span()));
+                Optional<CertifiedBatch> batch = readModelQueries.batch(ref);
                 batch.map(CertifiedBatch::leafIndex).ifPresent(leaves::add);
-                batch.flatMap(known -> readModelQueries.product(session, known.productId()))
+                batch.flatMap(known -> readModelQueries.product(known.productId()))
                         .map(CertifiedProduct::leafIndex)
                         .ifPresent(leaves::add);
             }

@@ -1,12 +1,24 @@
 package com.jitrace.app.supply.gate;
 
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.hibernate.Session;
 
 /** The part numbers of receiving gates, in the caller's transaction. */
-public record GatePartRepository(Session session) {
+@Dependent
+public class GatePartRepository {
+
+    private final Session session;
+
+    @Inject
+    GatePartRepository(Session session) {
+        this.session = session;
+    }
+
     /** The part numbers of a gate and those of the other open gates. */
     public Expectation expectation(String gate) {
         // with the gates, which the caller then finds in its session
@@ -33,5 +45,19 @@ public record GatePartRepository(Session session) {
                 .stream()
                 .map(GatePart::productId)
                 .toList();
+    }
+
+    boolean hasOpenGateFor(Collection<String> products) {
+        return session.createQuery(
+                                "select count(p) from GatePart p, ReceivingGate g where g.id = p.id.gateId"
+                                        + " and g.closedAt = 0 and p.id.productId in (:products)",
+                                Long.class)
+                        .setParameterList("products", products)
+                        .getSingleResult()
+                > 0;
+    }
+
+    public void insert(GatePart gatePart) {
+        session.persist(gatePart);
     }
 }

@@ -2,21 +2,22 @@ package com.jitrace.app.supply.gate;
 
 import com.jitrace.app.goods.recording.GatedParts;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import java.util.Collection;
-import org.hibernate.Session;
 
 /** Tells the recording of movements which part numbers have an open gate and can therefore be received only there. */
 @ApplicationScoped
 public class PartsOfOpenGates implements GatedParts {
+
+    private final GatePartRepository gatePartRepository;
+
+    @Inject
+    PartsOfOpenGates(GatePartRepository gatePartRepository) {
+        this.gatePartRepository = gatePartRepository;
+    }
+
     @Override
-    public boolean any(Session session, Collection<String> products) {
-        return !products.isEmpty()
-                && session.createQuery(
-                                        "select count(p) from GatePart p, ReceivingGate g where g.id = p.id.gateId"
-                                                + " and g.closedAt = 0 and p.id.productId in (:products)",
-                                        Long.class)
-                                .setParameterList("products", products)
-                                .getSingleResult()
-                        > 0;
+    public boolean any(Collection<String> products) {
+        return !products.isEmpty() && gatePartRepository.hasOpenGateFor(products);
     }
 }

@@ -6,10 +6,11 @@ import com.jitrace.app.sync.readmodel.PartQueries.CodedContent;
 import com.jitrace.app.sync.readmodel.PartQueries.CountedContent;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Finds the items that contain held or recalled parts, at any level, in a session on their brand's database. A bit is an item's index in its batch. */
 public final class BlockedContents {
@@ -27,18 +28,20 @@ public final class BlockedContents {
         }
     }
 
-    private final Session session;
     private final ReadModelQueries readModelQueries;
     private final BlockedParts blocked;
+    private final PartQueries partQueries;
 
-    public BlockedContents(Session session, ReadModelQueries readModelQueries, BlockedParts blocked) {
-        this.session = session;
+    public BlockedContents(PartQueries partQueries, ReadModelQueries readModelQueries, BlockedParts blocked) {
+        this.partQueries = partQueries;
+
         this.readModelQueries = readModelQueries;
         this.blocked = blocked;
     }
 
-    public BlockedContents(Session session, ReadModelQueries readModelQueries) {
-        this(session, readModelQueries, new BlockedParts(session, readModelQueries));
+    public BlockedContents(
+            BlockedParts.Factory blockedPartsFactory, PartQueries partQueries, ReadModelQueries readModelQueries) {
+        this(partQueries, readModelQueries, blockedPartsFactory.create(readModelQueries));
     }
 
     public Found inside(String ref, Run.Span items) {
@@ -58,14 +61,14 @@ public final class BlockedContents {
 
     private Found inside(String ref, Run.Span items, int levels) {
         Found found = new Found(new BitSet(), new BitSet());
-        PartQueries genealogy = new PartQueries(session);
-        if (levels == 0 || !genealogy.hasContents(ref)) {
+
+        if (levels == 0 || !partQueries.hasContents(ref)) {
             return found;
         }
-        for (CountedContent some : genealogy.countedContents(ref, items)) {
+        for (CountedContent some : partQueries.countedContents(ref, items)) {
             found.add(some.item(), blocked.isHeld(some.lot()), blocked.isRecalled(some.product(), some.lot()));
         }
-        genealogy.codedContents(ref, items).stream()
+        partQueries.codedContents(ref, items).stream()
                 .collect(Collectors.groupingBy(CodedContent::ref))
                 .forEach((partRef, parts) -> {
                     for (Found bad : List.of(own(partRef, hull(parts)), inside(partRef, hull(parts), levels - 1))) {
@@ -79,9 +82,10 @@ public final class BlockedContents {
     public Found own(String ref, Run.Span span) {
         Found found = new Found(new BitSet(), new BitSet());
         String product =
-                readModelQueries.batch(session, ref).map(CertifiedBatch::productId).orElse("");
+                readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
         if (blocked.mayConcern(product, ref)) {
-            for (Run run : Run.within(readModelQueries.runs(session, ref, span.first(), span.last()), span.first(), span.last())) {
+            for (Run run :
+                    Run.within(readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last())) {
                 blocked.held(ref, run).stream().forEach(bit -> found.held().set(run.first() + bit));
                 blocked.recalled(product, ref, run).stream()
                         .forEach(bit -> found.recalled().set(run.first() + bit));
@@ -98,5 +102,26 @@ public final class BlockedContents {
         return new Run.Span(
                 parts.stream().mapToInt(CodedContent::first).min().orElseThrow(),
                 parts.stream().mapToInt(CodedContent::last).max().orElseThrow());
+    }
+
+    /** Holds what each {@link BlockedContents} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final BlockedParts.Factory blockedPartsFactory;
+        private final PartQueries partQueries;
+
+        @Inject
+        Factory(BlockedParts.Factory blockedPartsFactory, PartQueries partQueries) {
+            this.blockedPartsFactory = blockedPartsFactory;
+            this.partQueries = partQueries;
+        }
+
+        public BlockedContents create(ReadModelQueries readModelQueries) {
+            return new BlockedContents(blockedPartsFactory, partQueries, readModelQueries);
+        }
+
+        public BlockedContents create(ReadModelQueries readModelQueries, BlockedParts blocked) {
+            return new BlockedContents(partQueries, readModelQueries, blocked);
+        }
     }
 }

@@ -8,6 +8,8 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.LocalDate;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -15,20 +17,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Finds the items of runs that are held, recalled or expired, in the caller's transaction. */
 public final class BlockedParts {
-    private final Session session;
+
     private final ReadModelQueries readModelQueries;
     private final Map<String, LotDays> lotDays = new HashMap<>();
     private final List<RecallFlag> recalls;
+    private final BlockedContents.Factory blockedContentsFactory;
+    private final HoldQueries holdQueries;
+    private final PartHoldRepository partHoldRepository;
+    private final UnitRepository unitRepository;
     private final Map<String, List<PartHold.Target>> holds = new HashMap<>();
 
-    public BlockedParts(Session session, ReadModelQueries readModelQueries) {
-        this.session = session;
+    public BlockedParts(
+            BlockedContents.Factory blockedContentsFactory,
+            HoldQueries holdQueries,
+            PartHoldRepository partHoldRepository,
+            UnitRepository unitRepository,
+            ReadModelQueries readModelQueries) {
+        this.blockedContentsFactory = blockedContentsFactory;
+        this.holdQueries = holdQueries;
+        this.partHoldRepository = partHoldRepository;
+        this.unitRepository = unitRepository;
+
         this.readModelQueries = readModelQueries;
-        this.recalls = readModelQueries.recallsInForce(session);
+        this.recalls = readModelQueries.recallsInForce();
     }
 
     /**
@@ -38,7 +52,12 @@ public final class BlockedParts {
      */
     public PartObstacles obstacles(String product, String ref, Run.Span items, long now, String region) {
         return new PartObstacles(
-                this, new BlockedContents(session, readModelQueries, this).inside(ref, items), product, ref, now, region);
+                this,
+                blockedContentsFactory.create(readModelQueries, this).inside(ref, items),
+                product,
+                ref,
+                now,
+                region);
     }
 
     /** The last day of a lot, if that has passed in the region. */
@@ -48,9 +67,7 @@ public final class BlockedParts {
         }
         LotDays days = lotDays.computeIfAbsent(
                 lot,
-                id -> Optional.ofNullable(session.find(ProductionLot.class, id))
-                        .map(ProductionLot::days)
-                        .orElse(LotDays.NONE));
+                id -> holdQueries.findProductionLot(id).map(ProductionLot::days).orElse(LotDays.NONE));
         return days.expires().filter(last -> days.isExpiredOn(TimeZones.day(now, region)));
     }
 
@@ -76,8 +93,9 @@ public final class BlockedParts {
 
     /** Bit 0 is the run's first item. */
     public BitSet recalled(String product, String ref, Run run) {
-        List<String> units = new UnitRepository(session)
-                .around(run.state().unit()).stream().map(PackedUnit::id).toList();
+        List<String> units = unitRepository.around(run.state().unit()).stream()
+                .map(PackedUnit::id)
+                .toList();
         BitSet bits = new BitSet();
         recalls.stream()
                 .filter(recall -> recall.concerns(product, ref, run)
@@ -107,12 +125,38 @@ public final class BlockedParts {
     }
 
     private List<PartHold.Target> holds(String ref) {
-        return holds.computeIfAbsent(ref, new PartHoldRepository(session)::targets);
+        return holds.computeIfAbsent(ref, partHoldRepository::targets);
     }
 
     private static void set(BitSet bits, Run run, int first, int last) {
         run.span()
                 .and(new Run.Span(first, last))
                 .ifPresent(both -> bits.set(both.first() - run.first(), both.last() - run.first() + 1));
+    }
+
+    /** Holds what each {@link BlockedParts} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final BlockedContents.Factory blockedContentsFactory;
+        private final HoldQueries holdQueries;
+        private final PartHoldRepository partHoldRepository;
+        private final UnitRepository unitRepository;
+
+        @Inject
+        Factory(
+                BlockedContents.Factory blockedContentsFactory,
+                HoldQueries holdQueries,
+                PartHoldRepository partHoldRepository,
+                UnitRepository unitRepository) {
+            this.blockedContentsFactory = blockedContentsFactory;
+            this.holdQueries = holdQueries;
+            this.partHoldRepository = partHoldRepository;
+            this.unitRepository = unitRepository;
+        }
+
+        public BlockedParts create(ReadModelQueries readModelQueries) {
+            return new BlockedParts(
+                    blockedContentsFactory, holdQueries, partHoldRepository, unitRepository, readModelQueries);
+        }
     }
 }

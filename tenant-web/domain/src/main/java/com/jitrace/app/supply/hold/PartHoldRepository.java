@@ -1,14 +1,27 @@
 package com.jitrace.app.supply.hold;
 
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.hibernate.Session;
 
 /** Queries on the holds in an organisation's database, in the caller's transaction. */
-public record PartHoldRepository(Session session) {
+@Dependent
+public class PartHoldRepository {
+
     public static final int ROWS_MAX = 500;
+
+    private final Session session;
+
+    @Inject
+    PartHoldRepository(Session session) {
+        this.session = session;
+    }
 
     /** Holds in force on some of the items first…last of a batch, or on this lot ("" = none). */
     public List<PartHold> on(String lot, String ref, int first, int last) {
@@ -81,5 +94,20 @@ public record PartHoldRepository(Session session) {
                 "INSERT INTO part_hold (id, scope, target, first_index, last_index, reason, placed_by, placed_by_name, placed_at)",
                 rows,
                 "");
+    }
+
+    public Optional<PartHold> lock(String id) {
+        return RowLocks.lock(session, PartHold.class, Sql.ascii(id));
+    }
+
+    public List<PartHold> everOn(String lot, String ref, int index) {
+        return session.createQuery(
+                        "from PartHold h where h.target in (:lot, :ref) and :index between h.firstIndex and h.lastIndex order by h.placedAt",
+                        PartHold.class)
+                .setParameter("lot", lot)
+                .setParameter("ref", ref)
+                .setParameter("index", index)
+                .setMaxResults(PartHoldRepository.ROWS_MAX)
+                .list();
     }
 }

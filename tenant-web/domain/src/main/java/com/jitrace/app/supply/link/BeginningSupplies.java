@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Checks the customer's side of a supply and the maker's consent before the goods are sold, and stores it for {@link SupplyWork}. */
 @ApplicationScoped
@@ -37,6 +36,7 @@ class BeginningSupplies implements ManufacturerSupplies {
     private final SuppliedOriginals originals;
     private final AuthorisationChoice authorisations;
     private final WorkRunner runner;
+    private final SupplyShipmentRepository supplyShipmentRepository;
 
     @Inject
     BeginningSupplies(
@@ -45,13 +45,15 @@ class BeginningSupplies implements ManufacturerSupplies {
             ApprovedSources sources,
             SuppliedOriginals originals,
             AuthorisationChoice authorisations,
-            WorkRunner runner) {
+            WorkRunner runner,
+            SupplyShipmentRepository supplyShipmentRepository) {
         this.unitOfWork = unitOfWork;
         this.permissions = permissions;
         this.sources = sources;
         this.originals = originals;
         this.authorisations = authorisations;
         this.runner = runner;
+        this.supplyShipmentRepository = supplyShipmentRepository;
     }
 
     @Override
@@ -70,7 +72,7 @@ class BeginningSupplies implements ManufacturerSupplies {
         items.stream()
                 .collect(Collectors.groupingBy(
                         some -> originals.printedGtin(some.batch()), TreeMap::new, Collectors.toList()))
-                .forEach((gtin, some) -> sources.refusal(supplier, gtin, ItemLists.count(some))
+                .forEach((gtin, some) -> sources.refusalInOwnTransaction(supplier, gtin, ItemLists.count(some))
                         .or(() -> sources.find(supplier, gtin)
                                 .flatMap(part -> unauthorised(
                                         where,
@@ -102,33 +104,31 @@ class BeginningSupplies implements ManufacturerSupplies {
     private Optional<Refusal> unauthorised(PlaceInput where, BrandShare parts) {
         return unitOfWork.readDatabaseOf(
                 parts.party().organisation(),
-                session -> Stream.of(Act.COMMISSION, Act.SHIP)
-                        .flatMap(act -> authorisations.refusal(session, act, Optional.of(where), parts).stream())
+                () -> Stream.of(Act.COMMISSION, Act.SHIP)
+                        .flatMap(act -> authorisations.refusal(act, Optional.of(where), parts).stream())
                         .findFirst());
     }
 
     @Override
-    public void begin(
-            Session session, Action.Supply supply, PlaceInput where, List<BatchItems> items, List<Long> sale) {
+    public void begin(Action.Supply supply, PlaceInput where, List<BatchItems> items, List<Long> sale) {
         SignedIn who = unitOfWork.user();
-        new SupplyShipmentRepository(session)
-                .add(
-                        new SupplyShipment(
-                                unitOfWork.newId(),
-                                supply.party(),
-                                where.region(),
-                                where.city(),
-                                String.join("\n", supply.advice().orders()),
-                                supply.advice().despatch(),
-                                who.accountId(),
-                                who.displayName(),
-                                unitOfWork.now(),
-                                ItemLists.count(items),
-                                SupplyShipment.SupplyStage.SELLING,
-                                SupplyShipmentRepository.written(sale),
-                                "",
-                                ""),
-                        items);
+        supplyShipmentRepository.add(
+                new SupplyShipment(
+                        unitOfWork.newId(),
+                        supply.party(),
+                        where.region(),
+                        where.city(),
+                        String.join("\n", supply.advice().orders()),
+                        supply.advice().despatch(),
+                        who.accountId(),
+                        who.displayName(),
+                        unitOfWork.now(),
+                        ItemLists.count(items),
+                        SupplyShipment.SupplyStage.SELLING,
+                        SupplyShipmentRepository.written(sale),
+                        "",
+                        ""),
+                items);
         runner.wakeAfterCommit(WorkKind.SUPPLIES);
     }
 }

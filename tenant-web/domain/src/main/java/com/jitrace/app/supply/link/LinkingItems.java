@@ -28,6 +28,8 @@ class LinkingItems {
     private final HoldingParts holding;
     private final Events events;
     private final RegisteringStandIns registering;
+    private final SupplyLinkQueries supplyLinkQueries;
+    private final SupplyShipmentRepository supplyShipmentRepository;
 
     @Inject
     LinkingItems(
@@ -36,23 +38,27 @@ class LinkingItems {
             DrawingStandIns drawing,
             HoldingParts holding,
             Events events,
-            RegisteringStandIns registering) {
+            RegisteringStandIns registering,
+            SupplyLinkQueries supplyLinkQueries,
+            SupplyShipmentRepository supplyShipmentRepository) {
         this.registering = registering;
         this.unitOfWork = unitOfWork;
         this.originals = originals;
         this.drawing = drawing;
         this.holding = holding;
         this.events = events;
+        this.supplyLinkQueries = supplyLinkQueries;
+        this.supplyShipmentRepository = supplyShipmentRepository;
     }
 
     /** A part that the customer has sent back is held when it comes again, because its new stand-in has none of the gate's findings. */
     Optional<Refusal> link(Party supplier, List<Pairing> all) {
         Pieces again = all.stream()
                 .map(pairs ->
-                        unitOfWork.inDatabaseOf(originals.batch(pairs.ref()).brand(), session -> {
-                            SupplyLinkQueries links = new SupplyLinkQueries(session);
-                            links.add(supplier.id(), pairs);
-                            return Pieces.of(pairs.standInRef(), links.sentBackBefore(supplier.id(), pairs));
+                        unitOfWork.inDatabaseOf(originals.batch(pairs.ref()).brand(), () -> {
+                            supplyLinkQueries.add(supplier.id(), pairs);
+                            return Pieces.of(
+                                    pairs.standInRef(), supplyLinkQueries.sentBackBefore(supplier.id(), pairs));
                         }))
                 .reduce(Pieces.NONE, Pieces::or);
         return drawing.draw(
@@ -60,7 +66,7 @@ class LinkingItems {
                 all.stream()
                         .map(pairs -> originals.labels(supplier.tenant(), pairs))
                         .toList(),
-                session -> holding.holdFor(session, supplier.id(), again, StandardWords.SENT_BACK_BEFORE.stored()));
+                () -> holding.holdFor(supplier.id(), again, StandardWords.SENT_BACK_BEFORE.stored()));
     }
 
     /** The rows of the customer's outbox. */
@@ -78,16 +84,16 @@ class LinkingItems {
         Pairing pairs = line.pairs();
         change(pairs, links -> links.storeTakenBack(pairs, line.cameBack()));
         drawing.cancel(supplier, pairs.standInRef(), pairs.takenBack());
-        unitOfWork.inDatabaseOf(supplier.organisation(), session -> {
-            new SupplyShipmentRepository(session).unlinked(line);
+        unitOfWork.inDatabaseOf(supplier.organisation(), () -> {
+            supplyShipmentRepository.unlinked(line);
             return true;
         });
     }
 
     private void change(Pairing pairs, Consumer<SupplyLinkQueries> change) {
-        unitOfWork.inDatabaseOf(originals.batch(pairs.ref()).brand(), session -> {
-            change.accept(new SupplyLinkQueries(session));
-            events.publish(session, new SupplyLinksChanged(unitOfWork.newId(), pairs.ref()));
+        unitOfWork.inDatabaseOf(originals.batch(pairs.ref()).brand(), () -> {
+            change.accept(supplyLinkQueries);
+            events.publish(new SupplyLinksChanged(unitOfWork.newId(), pairs.ref()));
             return true;
         });
     }

@@ -18,16 +18,19 @@ public class ListingSupplies {
 
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
+    private final SupplyShipmentRepository supplyShipmentRepository;
 
     @Inject
-    ListingSupplies(UnitOfWork unitOfWork, Organisations organisations) {
+    ListingSupplies(
+            UnitOfWork unitOfWork, Organisations organisations, SupplyShipmentRepository supplyShipmentRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
+        this.supplyShipmentRepository = supplyShipmentRepository;
     }
 
     /** Newest first. */
     public List<ListedSupply> list(int offset) {
-        return unitOfWork.inOwnDatabase(session -> new SupplyShipmentRepository(session).newest(offset, ROWS_MAX)).stream()
+        return unitOfWork.inTransaction(() -> supplyShipmentRepository.newest(offset, ROWS_MAX)).stream()
                 .map(one -> new ListedSupply(
                         one,
                         organisations

@@ -23,7 +23,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** New units for stand-ins, one for each labelled unit that the sale of their originals has emptied. */
 final class MirroredUnits {
@@ -32,19 +31,25 @@ final class MirroredUnits {
     private final Map<String, Optional<NewUnit>> byOriginal = new LinkedHashMap<>();
 
     /** In a session on the sender's database. */
-    MirroredUnits(Session session, UnitLabelRepository unitLabelRepository, Supplier<String> ids, List<Pairing> all) {
-        UnitRepository units = new UnitRepository(session);
+    MirroredUnits(
+            ItemEventRepository itemEventRepository,
+            UnitRepository unitRepository,
+            UnitLabelRepository unitLabelRepository,
+            Supplier<String> ids,
+            List<Pairing> all) {
+
         Function<String, Optional<NewUnit>> mirror = unit -> byOriginal.computeIfAbsent(
                 unit,
-                first -> unitLabelRepository.sscc(session, unit)
-                        .filter(label -> units.contents(unit).isEmpty())
+                first -> unitLabelRepository
+                        .sscc(unit)
+                        .filter(label -> unitRepository.contents(unit).isEmpty())
                         .map(label -> new NewUnit(ids.get(), label, new ArrayList<>(), new TreeSet<>())));
         for (Pairing pairs : all) {
             int next = 0;
-            for (ItemMap.Part<String> part : unitsAtSale(session, pairs)) {
+            for (ItemMap.Part<String> part : unitsAtSale(itemEventRepository, pairs)) {
                 Selection.Range standIns = new Selection.Range(pairs.standInRef(), next, next + part.count() - 1);
                 next += part.count();
-                List<NewUnit> outwards = units.around(part.value()).stream()
+                List<NewUnit> outwards = unitRepository.around(part.value()).stream()
                         .flatMap(unit -> mirror.apply(unit.id()).stream())
                         .toList();
                 outwards.stream().findFirst().ifPresent(inner -> inner.items().add(standIns));
@@ -55,17 +60,13 @@ final class MirroredUnits {
         }
     }
 
-    private static List<ItemMap.Part<String>> unitsAtSale(Session session, Pairing pairs) {
+    private static List<ItemMap.Part<String>> unitsAtSale(ItemEventRepository itemEventRepository, Pairing pairs) {
         BatchItems items = new BatchItems(pairs.ref(), pairs.items());
         ItemMap<String> units = new ItemMap<>("");
-        new ItemEventRepository(session)
-                .near(pairs.ref(), Run.Span.of(items), Long.MAX_VALUE).stream()
-                        .filter(step -> step.act().equals(Act.SELL.written()))
-                        .forEach(sale -> units.put(
-                                sale.ref(),
-                                sale.first(),
-                                sale.last(),
-                                sale.prior().unit()));
+        itemEventRepository.near(pairs.ref(), Run.Span.of(items), Long.MAX_VALUE).stream()
+                .filter(step -> step.act().equals(Act.SELL.written()))
+                .forEach(sale -> units.put(
+                        sale.ref(), sale.first(), sale.last(), sale.prior().unit()));
         return units.of(List.of(items));
     }
 

@@ -24,15 +24,22 @@ class ReturnedSupplies implements Subscriber {
     private final SupplySenders senders;
     private final UndoingSupplies undoing;
     private final WorkRunner runner;
+    private final SupplyShipmentRepository supplyShipmentRepository;
 
     @Inject
     ReturnedSupplies(
-            Databases databases, ReadModelQueries readModelQueries, SupplySenders senders, UndoingSupplies undoing, WorkRunner runner) {
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            SupplySenders senders,
+            UndoingSupplies undoing,
+            WorkRunner runner,
+            SupplyShipmentRepository supplyShipmentRepository) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.senders = senders;
         this.undoing = undoing;
         this.runner = runner;
+        this.supplyShipmentRepository = supplyShipmentRepository;
     }
 
     @Override
@@ -53,7 +60,7 @@ class ReturnedSupplies implements Subscriber {
     @Override
     public boolean mayConcern(OrganisationId sender, List<StoredEvent> events) {
         return !databases
-                .read(sender, session -> new SupplyShipmentRepository(session).newest(0, 1))
+                .readOnly(sender, () -> supplyShipmentRepository.newest(0, 1))
                 .isEmpty();
     }
 
@@ -62,16 +69,16 @@ class ReturnedSupplies implements Subscriber {
         EntryCertified entry = event.as(EntryCertified.class);
         if (!mayConcern(sender, List.of(event))) {
             return Result.DONE;
-        } else if (databases.read(sender, readModelQueries::cursor).height() < entry.height()) {
+        } else if (databases.readOnly(sender, readModelQueries::cursor).height() < entry.height()) {
             // the read model is being rebuilt
             return Result.TRY_LATER;
         }
-        Pieces moved = Pieces.of(databases.read(sender, session -> readModelQueries.stepsOf(session, entry.entry())).stream()
+        Pieces moved = Pieces.of(databases.readOnly(sender, () -> readModelQueries.stepsOf(entry.entry())).stream()
                 .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.first(), step.last())))
                 .toList());
         for (SupplyShipmentRepository.SupplyLine line :
-                databases.read(sender, session -> new SupplyShipmentRepository(session).ofStandIns(moved.refs()))) {
-            SupplyShipment shipment = databases.read(sender, session -> new SupplyShipmentRepository(session).get(line.shipment()));
+                databases.readOnly(sender, () -> supplyShipmentRepository.ofStandIns(moved.refs()))) {
+            SupplyShipment shipment = databases.readOnly(sender, () -> supplyShipmentRepository.get(line.shipment()));
             if (shipment.party().equals(entry.author())) {
                 senders.runAs(shipment, () -> {
                     undoing.takeBack(shipment, line, moved, entry.act().equals(Act.RECEIVE.written()));

@@ -13,6 +13,8 @@ import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,20 +29,32 @@ class ShippingStandIns {
     private final Organisations organisations;
     private final RecordingMovements movements;
     private final UnitLabelRepository unitLabelRepository;
+    private final SupplyShipmentRepository supplyShipmentRepository;
+    private final ItemEventRepository itemEventRepository;
+    private final UnitRepository unitRepository;
 
     @Inject
     ShippingStandIns(
-            UnitOfWork unitOfWork, Organisations organisations, RecordingMovements movements, UnitLabelRepository unitLabelRepository) {
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            RecordingMovements movements,
+            UnitLabelRepository unitLabelRepository,
+            SupplyShipmentRepository supplyShipmentRepository,
+            ItemEventRepository itemEventRepository,
+            UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.movements = movements;
         this.unitLabelRepository = unitLabelRepository;
+        this.supplyShipmentRepository = supplyShipmentRepository;
+        this.itemEventRepository = itemEventRepository;
+        this.unitRepository = unitRepository;
     }
 
     Optional<Refusal> ship(SupplyShipment shipment, Party supplier, List<Pairing> all) {
         Optional<PlaceInput> where = Optional.of(shipment.where());
-        MirroredUnits units =
-                unitOfWork.inOwnDatabase(session -> new MirroredUnits(session, unitLabelRepository, unitOfWork::newId, all));
+        MirroredUnits units = unitOfWork.inTransaction(() ->
+                new MirroredUnits(itemEventRepository, unitRepository, unitLabelRepository, unitOfWork::newId, all));
         List<Step> steps = new ArrayList<>(units.packings(where));
         Action ship = new Action.Ship(organisations.brandParty(supplier.tenant()), shipment.advice());
         all.forEach(pairs -> steps.add(new Step(
@@ -53,11 +67,10 @@ class ShippingStandIns {
                 .filter(one -> one.step().act() == Act.SHIP)
                 .map(CheckedSteps.RefusedStep::refusal)
                 .findFirst()
-                .or(() -> movements.record(checked, (session, write) -> {
-                    SupplyShipmentRepository rows = new SupplyShipmentRepository(session);
-                    if (rows.lock(shipment)) {
-                        unitLabelRepository.keepAll(session, units.labels());
-                        rows.advance(
+                .or(() -> movements.record(checked, write -> {
+                    if (supplyShipmentRepository.lock(shipment)) {
+                        unitLabelRepository.keepAll(units.labels());
+                        supplyShipmentRepository.advance(
                                 shipment,
                                 SupplyShipment.SupplyStage.SHIPPING,
                                 ((Recorded.Waiting) write.get()).outboxIds());

@@ -13,9 +13,9 @@ import com.jitrace.app.goods.supplied.Pairing;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.BlockedContents;
+import com.jitrace.app.supply.part.PartChainQueries;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.part.ReadingRecords;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.registration.RegisteringStandIns.MakersData;
 import com.jitrace.app.supply.specification.Measured;
@@ -30,7 +30,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.hibernate.Session;
 
 /** Reads what a customer learns of supplied items from their brand's database: labels, lots and open values. Call it outside transactions. */
 @ApplicationScoped
@@ -43,6 +42,10 @@ class SuppliedOriginals {
     private final ReadModelQueries readModelQueries;
     private final LotRepository lotRepository;
     private final SupplyOriginService origins;
+    private final BlockedContents.Factory blockedContentsFactory;
+    private final SupplyChainQueries supplyChainQueries;
+    private final PartChainQueries partChainQueries;
+    private final PartRepository partRepository;
 
     @Inject
     SuppliedOriginals(
@@ -51,13 +54,21 @@ class SuppliedOriginals {
             SerialIndex serials,
             ReadModelQueries readModelQueries,
             LotRepository lotRepository,
-            SupplyOriginService origins) {
+            SupplyOriginService origins,
+            BlockedContents.Factory blockedContentsFactory,
+            SupplyChainQueries supplyChainQueries,
+            PartChainQueries partChainQueries,
+            PartRepository partRepository) {
         this.origins = origins;
         this.databases = databases;
         this.revealing = revealing;
         this.serials = serials;
         this.readModelQueries = readModelQueries;
         this.lotRepository = lotRepository;
+        this.blockedContentsFactory = blockedContentsFactory;
+        this.supplyChainQueries = supplyChainQueries;
+        this.partChainQueries = partChainQueries;
+        this.partRepository = partRepository;
     }
 
     IssuedBatch batch(String ref) {
@@ -67,7 +78,7 @@ class SuppliedOriginals {
     /** Bought goods that are sold on keep their maker's. */
     String printedGtin(String ref) {
         return databases
-                .read(batch(ref).brand(), session -> serials.adoption(session, ref))
+                .readOnly(batch(ref).brand(), () -> serials.adoption(ref))
                 .map(Adoption::gtin)
                 .orElse(batch(ref).gtin().value());
     }
@@ -75,9 +86,10 @@ class SuppliedOriginals {
     Pieces held(BatchItems items) {
         return Pieces.of(
                         items.batch(),
-                        databases.read(
+                        databases.readOnly(
                                 batch(items.batch()).brand(),
-                                session -> new BlockedContents(session, readModelQueries)
+                                () -> blockedContentsFactory
+                                        .create(readModelQueries)
                                         .own(
                                                 items.batch(),
                                                 new Run.Span(
@@ -100,10 +112,10 @@ class SuppliedOriginals {
                 .getFirst();
         OrganisationId maker = batch(pairs.ref()).brand();
         String gtin = printedGtin(pairs.ref());
-        return databases.of(maker, session -> {
+        return databases.inTransaction(maker, () -> {
 
             // a random serial without a GTIN would open the stand-in's page on the customer's own domain
-            SerialForm form = serials.adoption(session, pairs.ref())
+            SerialForm form = serials.adoption(pairs.ref())
                     .map(list -> new SerialForm(list.withGtin(), list.withGtin() && !list.guessable()))
                     .orElse(new SerialForm(true, true));
             return new AdoptingLabels.ForeignLabels(
@@ -111,7 +123,7 @@ class SuppliedOriginals {
                     gtin,
                     form,
                     IntStream.of(pairs.originals())
-                            .mapToObj(index -> codes.serial(session, index)
+                            .mapToObj(index -> codes.serial(index)
                                     .map(PrintedSerial::text)
                                     .orElseGet(() -> codes.code(index).value()))
                             .toList());
@@ -120,28 +132,27 @@ class SuppliedOriginals {
 
     /** In the order of the stand-ins. */
     List<MakersData> data(Pairing pairs) {
-        return databases.of(batch(pairs.ref()).brand(), session -> {
+        return databases.inTransaction(batch(pairs.ref()).brand(), () -> {
             List<MakersData> all = new ArrayList<>();
             for (Ranges.Range range : pairs.items().ranges()) {
                 for (int first = range.first(); first <= range.last(); first += ITEMS_PER_QUERY_MAX) {
-                    all.addAll(
-                            data(session, pairs.ref(), first, Math.min(range.last(), first + ITEMS_PER_QUERY_MAX - 1)));
-                    session.clear();
+                    all.addAll(data(pairs.ref(), first, Math.min(range.last(), first + ITEMS_PER_QUERY_MAX - 1)));
+                    supplyChainQueries.clear();
                 }
             }
             return all;
         });
     }
 
-    private List<MakersData> data(Session session, String ref, int first, int last) {
+    private List<MakersData> data(String ref, int first, int last) {
         List<MakersData> all = new ArrayList<>();
-        for (Run run : Run.within(readModelQueries.runs(session, ref, first, last), first, last)) {
+        for (Run run : Run.within(readModelQueries.runs(ref, first, last), first, last)) {
             all.addAll(Collections.nCopies(
                     run.count(),
-                    new MakersData("", lotRepository.label(session, run.state().lot()).orElse(""), "", new Measured(Map.of()))));
+                    new MakersData("", lotRepository.label(run.state().lot()).orElse(""), "", new Measured(Map.of()))));
         }
-        for (StoredRecord stored : new PartRepository(session).records(ref, first, last)) {
-            if (!ReadingRecords.refused(session, stored)) {
+        for (StoredRecord stored : partRepository.records(ref, first, last)) {
+            if (!partChainQueries.refused(stored)) {
                 PartRecord open = PartRecord.read(stored.content(), Map.of()).record();
                 all.subList(Math.max(first, stored.first()) - first, Math.min(last, stored.last()) - first + 1)
                         .replaceAll(plain -> new MakersData(

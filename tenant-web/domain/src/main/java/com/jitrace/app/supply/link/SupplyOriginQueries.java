@@ -22,7 +22,7 @@ class SupplyOriginQueries {
 
     /** The partner that brought the labels of this batch, if any did. */
     Optional<String> supplierOf(String ref) {
-        return serials.adoption(session, ref).map(Adoption::party).filter(party -> !party.isEmpty());
+        return serials.adoption(ref).map(Adoption::party).filter(party -> !party.isEmpty());
     }
 
     /** The batch for whose items this one stands in. */

@@ -9,6 +9,8 @@ import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.BatchItems;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
@@ -19,7 +21,8 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** The supplies that an organisation has sent, in the caller's session on its database. */
-public record SupplyShipmentRepository(Session session) {
+@Dependent
+public class SupplyShipmentRepository {
     public static final List<String> EXPORTED_TABLES = List.of("supply_shipment", "supply_line");
 
     private static final Sql IS_OPEN = Sql.of(
@@ -34,6 +37,13 @@ public record SupplyShipmentRepository(Session session) {
 
     /** @param cameBack whether the customer has sent any back */
     record SupplyLine(long id, String shipment, Pairing pairs, boolean cameBack) {}
+
+    private final Session session;
+
+    @Inject
+    SupplyShipmentRepository(Session session) {
+        this.session = session;
+    }
 
     /** The same items as the sender knows them: with its own in place of their stand-ins. */
     public Pieces asOwn(Pieces items) {

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.supplied.Pairing;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.link.SupplyShipment.SupplyStage;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,6 +27,9 @@ class SupplyStages {
     private final LinkingItems linking;
     private final ShippingStandIns shipping;
     private final UndoingSupplies undoing;
+    private final SupplyChainQueries supplyChainQueries;
+    private final SupplyShipmentRepository supplyShipmentRepository;
+    private final OutboxRepository outboxRepository;
 
     @Inject
     SupplyStages(
@@ -34,21 +38,28 @@ class SupplyStages {
             SupplyPermissionService permissions,
             LinkingItems linking,
             ShippingStandIns shipping,
-            UndoingSupplies undoing) {
+            UndoingSupplies undoing,
+            SupplyChainQueries supplyChainQueries,
+            SupplyShipmentRepository supplyShipmentRepository,
+            OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
         this.refs = refs;
         this.permissions = permissions;
         this.linking = linking;
         this.shipping = shipping;
         this.undoing = undoing;
+        this.supplyChainQueries = supplyChainQueries;
+        this.supplyShipmentRepository = supplyShipmentRepository;
+        this.outboxRepository = outboxRepository;
     }
 
     /** False while it waits for the chain. */
     boolean advance(SupplyShipment shipment, Party supplier) {
         List<OutboxRow> awaited = unitOfWork.readDatabaseOf(
                 shipment.stage() == SupplyStage.ISSUING ? supplier.tenant() : supplier.organisation(),
-                session -> shipment.awaitedRows().stream()
-                        .flatMap(id -> Stream.ofNullable(session.find(OutboxRow.class, id)))
+                () -> shipment.awaitedRows().stream()
+                        .flatMap(id ->
+                                Stream.ofNullable(outboxRepository.find(id).orElse(null)))
                         .filter(row -> row.state() != OutboxRow.State.FINAL)
                         .toList());
         if (awaited.stream().anyMatch(row -> row.state() != OutboxRow.State.REFUSED)) {
@@ -65,8 +76,9 @@ class SupplyStages {
 
     private Optional<Refusal> nextStage(SupplyShipment shipment, Party supplier) {
         List<SupplyShipmentRepository.SupplyLine> lines =
-                unitOfWork.inOwnDatabase(session -> new SupplyShipmentRepository(session).linesOf(shipment));
-        List<Pairing> all = lines.stream().map(SupplyShipmentRepository.SupplyLine::pairs).toList();
+                unitOfWork.inTransaction(() -> supplyShipmentRepository.linesOf(shipment));
+        List<Pairing> all =
+                lines.stream().map(SupplyShipmentRepository.SupplyLine::pairs).toList();
         return switch (shipment.stage()) {
             case SELLING -> takenBack(all).or(() -> nameStandIns(shipment, lines));
             case DRAWING -> link(shipment, supplier, all);
@@ -97,7 +109,7 @@ class SupplyStages {
                 .map(pairs -> new BatchItems(pairs.ref(), pairs.items()))
                 .toList());
         return unitOfWork
-                                .inOwnDatabase(session -> UndoingSupplies.stillSold(session, items))
+                                .inTransaction(() -> supplyChainQueries.stillSold(items))
                                 .count()
                         == items.count()
                 ? Optional.empty()
@@ -107,10 +119,10 @@ class SupplyStages {
     private Optional<Refusal> nameStandIns(SupplyShipment shipment, List<SupplyShipmentRepository.SupplyLine> lines) {
         List<String> unused =
                 Stream.generate(refs::unusedRef).distinct().limit(lines.size()).toList();
-        return unitOfWork.inOwnDatabase(session -> {
-            SupplyShipmentRepository rows = new SupplyShipmentRepository(session);
-            if (rows.advance(shipment, SupplyStage.DRAWING, List.of())) {
-                IntStream.range(0, lines.size()).forEach(at -> rows.nameStandIns(lines.get(at), unused.get(at)));
+        return unitOfWork.inTransaction(() -> {
+            if (supplyShipmentRepository.advance(shipment, SupplyStage.DRAWING, List.of())) {
+                IntStream.range(0, lines.size())
+                        .forEach(at -> supplyShipmentRepository.nameStandIns(lines.get(at), unused.get(at)));
             }
             return Optional.empty();
         });
@@ -127,7 +139,7 @@ class SupplyStages {
     }
 
     private Optional<Refusal> reach(SupplyShipment shipment, SupplyStage next, List<Long> awaited) {
-        unitOfWork.inOwnDatabase(session -> new SupplyShipmentRepository(session).advance(shipment, next, awaited));
+        unitOfWork.inTransaction(() -> supplyShipmentRepository.advance(shipment, next, awaited));
         return Optional.empty();
     }
 }

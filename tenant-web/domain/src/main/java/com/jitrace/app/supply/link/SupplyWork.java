@@ -29,6 +29,7 @@ class SupplyWork implements BackgroundWork, Chore {
     private final SupplyStages stages;
     private final LinkingItems linking;
     private final WorkRunner runner;
+    private final SupplyShipmentRepository supplyShipmentRepository;
 
     @Inject
     SupplyWork(
@@ -36,12 +37,14 @@ class SupplyWork implements BackgroundWork, Chore {
             SupplySenders senders,
             SupplyStages stages,
             LinkingItems linking,
-            WorkRunner runner) {
+            WorkRunner runner,
+            SupplyShipmentRepository supplyShipmentRepository) {
         this.unitOfWork = unitOfWork;
         this.senders = senders;
         this.stages = stages;
         this.linking = linking;
         this.runner = runner;
+        this.supplyShipmentRepository = supplyShipmentRepository;
     }
 
     @Override
@@ -51,7 +54,7 @@ class SupplyWork implements BackgroundWork, Chore {
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> new SupplyShipmentRepository(session).hasWork() ? 0 : NEVER;
+        return look -> supplyShipmentRepository.hasWork() ? 0 : NEVER;
     }
 
     @Override
@@ -92,6 +95,6 @@ class SupplyWork implements BackgroundWork, Chore {
     }
 
     private <T> T read(Turn turn, Function<SupplyShipmentRepository, T> query) {
-        return unitOfWork.readDatabaseOf(turn.organisation(), session -> query.apply(new SupplyShipmentRepository(session)));
+        return unitOfWork.readDatabaseOf(turn.organisation(), () -> query.apply(supplyShipmentRepository));
     }
 }

@@ -17,9 +17,11 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunQueries;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunTableRepository;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
@@ -35,7 +37,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Returns supplied items to the stock of the signed-in sender, and leaves the end of their pairs to {@link SupplyWork}. */
 @ApplicationScoped
@@ -47,6 +48,12 @@ class UndoingSupplies {
     private final Events events;
 
     private final CodeLookup codeLookup;
+    private final SupplyLinkQueries supplyLinkQueries;
+    private final SupplyChainQueries supplyChainQueries;
+    private final SupplyShipmentRepository supplyShipmentRepository;
+    private final ItemEventRepository itemEventRepository;
+    private final ReadModelQueries readModelQueries;
+    private final RunTableRepository runTableRepository;
 
     @Inject
     UndoingSupplies(
@@ -55,44 +62,53 @@ class UndoingSupplies {
             Recording recording,
             Outbox outbox,
             Events events,
-            CodeLookup codeLookup) {
+            CodeLookup codeLookup,
+            SupplyLinkQueries supplyLinkQueries,
+            SupplyChainQueries supplyChainQueries,
+            SupplyShipmentRepository supplyShipmentRepository,
+            ItemEventRepository itemEventRepository,
+            ReadModelQueries readModelQueries,
+            RunTableRepository runTableRepository) {
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
         this.resolver = resolver;
         this.recording = recording;
         this.outbox = outbox;
         this.events = events;
+        this.supplyLinkQueries = supplyLinkQueries;
+        this.supplyChainQueries = supplyChainQueries;
+        this.supplyShipmentRepository = supplyShipmentRepository;
+        this.itemEventRepository = itemEventRepository;
+        this.readModelQueries = readModelQueries;
+        this.runTableRepository = runTableRepository;
     }
 
     void fail(SupplyShipment shipment, String customer, Function<Texts, String> why) {
         List<SupplyShipmentRepository.SupplyLine> lines =
-                unitOfWork.inOwnDatabase(session -> new SupplyShipmentRepository(session).linesOf(shipment));
+                unitOfWork.inTransaction(() -> supplyShipmentRepository.linesOf(shipment));
         Pieces named = Pieces.ofItems(lines.stream()
                 .map(line -> new BatchItems(line.pairs().ref(), line.pairs().items()))
                 .toList());
         List<BrandShare> sold = shares(unitOfWork
-                .inOwnDatabase(session -> stillSold(
-                        session,
-                        shipment.stage() == SupplyShipment.SupplyStage.SELLING
-                                ? named.and(soldBy(session, shipment))
-                                : named))
+                .inTransaction(() -> supplyChainQueries.stillSold(
+                        shipment.stage() == SupplyShipment.SupplyStage.SELLING ? named.and(soldBy(shipment)) : named))
                 .without(returnedSinceVoiding(lines)));
-        unitOfWork.inOwnDatabase(session -> {
-            SupplyShipmentRepository rows = new SupplyShipmentRepository(session);
-            if (rows.advance(shipment, SupplyShipment.SupplyStage.FAILED, List.of())) {
-                rows.storeFailure(shipment, why);
-                lines.forEach(line -> rows.takeBack(line, line.pairs().standInsOf(any -> true), false));
-                recordReturn(session, shipment, sold);
-                events.publish(session, new SupplyFailed(shipment.id(), customer, shipment.sentBy()));
+        unitOfWork.inTransaction(() -> {
+            if (supplyShipmentRepository.advance(shipment, SupplyShipment.SupplyStage.FAILED, List.of())) {
+                supplyShipmentRepository.storeFailure(shipment, why);
+                lines.forEach(line ->
+                        supplyShipmentRepository.takeBack(line, line.pairs().standInsOf(any -> true), false));
+                recordReturn(shipment, sold);
+                events.publish(new SupplyFailed(shipment.id(), customer, shipment.sentBy()));
             }
             return true;
         });
     }
 
     /** The chain may have refused the sale because another had sold the same items, which must stand. */
-    private Pieces soldBy(Session session, SupplyShipment shipment) {
+    private Pieces soldBy(SupplyShipment shipment) {
         return Pieces.ofItems(shipment.awaitedRows().stream()
-                .flatMap(row -> outbox.certified(session, row).stream())
+                .flatMap(row -> outbox.certified(row).stream())
                 .flatMap(row -> row.statements().stream())
                 .flatMap(entry -> entry instanceof Sell sale && sale.goods() instanceof Goods.Loose loose
                         ? loose.items().stream()
@@ -100,16 +116,12 @@ class UndoingSupplies {
                 .toList());
     }
 
-    static Pieces stillSold(Session session, Pieces items) {
-        return inState(session, items, state -> state.status().equals(ItemState.SOLD));
-    }
-
     /** For those of these stand-ins that are in the sender's stock again; repeatable. */
-    void takeBack(SupplyShipment shipment, SupplyShipmentRepository.SupplyLine line, Pieces standIns, boolean cameBack) {
+    void takeBack(
+            SupplyShipment shipment, SupplyShipmentRepository.SupplyLine line, Pieces standIns, boolean cameBack) {
         Pairing pairs = line.pairs();
         BitSet back = unitOfWork
-                .inOwnDatabase(session -> inState(
-                        session,
+                .inTransaction(() -> inState(
                         standIns,
                         state -> state.custodian().equals(shipment.party())
                                 && state.addressee().isEmpty()))
@@ -117,11 +129,11 @@ class UndoingSupplies {
         back.andNot(pairs.takenBack());
         if (!back.isEmpty()) {
             List<BrandShare> sold = shares(unitOfWork
-                    .inOwnDatabase(session -> stillSold(session, Pieces.of(pairs.ref(), pairs.originalsOf(back))))
+                    .inTransaction(() -> supplyChainQueries.stillSold(Pieces.of(pairs.ref(), pairs.originalsOf(back))))
                     .without(returnedSinceVoiding(List.of(line))));
-            unitOfWork.inOwnDatabase(session -> {
-                new SupplyShipmentRepository(session).takeBack(line, back, cameBack);
-                recordReturn(session, shipment, sold);
+            unitOfWork.inTransaction(() -> {
+                supplyShipmentRepository.takeBack(line, back, cameBack);
+                recordReturn(shipment, sold);
                 return true;
             });
         }
@@ -133,26 +145,25 @@ class UndoingSupplies {
                 .map(SupplyShipmentRepository.SupplyLine::pairs)
                 .map(pairs -> unitOfWork.readDatabaseOf(
                         codeLookup.findBatch(pairs.ref()).orElseThrow().brand(),
-                        session -> new SupplyLinkQueries(session)
+                        () -> supplyLinkQueries
                                 .voidedAt(pairs)
-                                .map(at -> returnedSince(session, pairs, at))
+                                .map(at -> returnedSince(pairs, at))
                                 .orElse(Pieces.NONE)))
                 .reduce(Pieces.NONE, Pieces::or);
     }
 
-    private static Pieces returnedSince(Session session, Pairing pairs, long time) {
-        return Pieces.of(new ItemEventRepository(session)
-                .near(pairs.ref(), List.of(pairs.span()), Long.MAX_VALUE).stream()
-                        .filter(step -> step.blockTime() >= time
-                                && step.prior().status().equals(ItemState.SOLD))
-                        .filter(step -> List.of(Act.RETURN.written(), Act.CORRECT.written())
-                                .contains(step.act()))
-                        .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.first(), step.last())))
-                        .toList());
+    private Pieces returnedSince(Pairing pairs, long time) {
+        return Pieces.of(itemEventRepository.near(pairs.ref(), List.of(pairs.span()), Long.MAX_VALUE).stream()
+                .filter(step ->
+                        step.blockTime() >= time && step.prior().status().equals(ItemState.SOLD))
+                .filter(step ->
+                        List.of(Act.RETURN.written(), Act.CORRECT.written()).contains(step.act()))
+                .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.first(), step.last())))
+                .toList());
     }
 
-    private static Pieces inState(Session session, Pieces items, Predicate<ItemState> wanted) {
-        RunBuffer runs = new RunBuffer(session, RunQueries.READ_MODEL);
+    Pieces inState(Pieces items, Predicate<ItemState> wanted) {
+        RunBuffer runs = new RunBuffer(readModelQueries, runTableRepository, RunTable.READ_MODEL);
         runs.preload(items.items());
         return Pieces.of(items.stretches().stream()
                 .flatMap(some -> runs.within(some.ref(), some.span()).stream()
@@ -173,9 +184,8 @@ class UndoingSupplies {
     }
 
     /** If the chain refuses it, the outbox tells the sender. */
-    private void recordReturn(Session session, SupplyShipment shipment, List<BrandShare> sold) {
+    private void recordReturn(SupplyShipment shipment, List<BrandShare> sold) {
         recording.write(
-                session,
                 unitOfWork.user(),
                 recording.now(Act.RETURN, Optional.of(shipment.where())),
                 sold,

@@ -6,13 +6,12 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Lets a manufacturer set how many codes of a part number a supplier may draw. The supplier must have an authorisation to commission them. */
 @ApplicationScoped
@@ -46,8 +45,11 @@ public class Allotting {
     private final Events events;
     private final Allotments allotments;
     private final Mandates mandates;
-    private final Partners partners;
+
     private final Catalogue catalogue;
+    private final PartnershipRepository partnershipRepository;
+    private final PartAllotmentRepository partAllotmentRepository;
+    private final PartRepository partRepository;
 
     @Inject
     Allotting(
@@ -55,14 +57,19 @@ public class Allotting {
             Events events,
             Allotments allotments,
             Mandates mandates,
-            Partners partners,
-            Catalogue catalogue) {
+            Catalogue catalogue,
+            PartnershipRepository partnershipRepository,
+            PartAllotmentRepository partAllotmentRepository,
+            PartRepository partRepository) {
         this.catalogue = catalogue;
         this.unitOfWork = unitOfWork;
         this.events = events;
         this.allotments = allotments;
         this.mandates = mandates;
-        this.partners = partners;
+
+        this.partnershipRepository = partnershipRepository;
+        this.partAllotmentRepository = partAllotmentRepository;
+        this.partRepository = partRepository;
     }
 
     /** Sets how many codes the supplier may draw in total; fewer than it has drawn already are refused. */
@@ -95,11 +102,11 @@ public class Allotting {
                 .map(typed -> Gtin.read(typed).orElseThrow().value())
                 .distinct()
                 .toList());
-        return unitOfWork.inOwnDatabase(session -> {
-            allotments.lock(session);
-            Outcome outcome = grant(session, who, new Wish(party, product, codes, gtins, marks));
+        return unitOfWork.inTransaction(() -> {
+            allotments.lock();
+            Outcome outcome = grant(who, new Wish(party, product, codes, gtins, marks));
             if (outcome instanceof Granted granted && granted.granted() > granted.drawn()) {
-                events.publish(session, new CodesGranted(unitOfWork.newId(), party, product, codes));
+                events.publish(new CodesGranted(unitOfWork.newId(), party, product, codes));
             }
             return outcome;
         });
@@ -108,27 +115,27 @@ public class Allotting {
     private record Wish(
             String party, String product, long codes, Optional<List<String>> sources, Optional<Boolean> marks) {}
 
-    private Outcome grant(Session session, SignedIn who, Wish wish) {
-        Optional<PartNumber> number = new PartRepository(session).number(wish.product());
-        if (number.isEmpty() || !partners.ids(session).contains(wish.party())) {
+    private Outcome grant(SignedIn who, Wish wish) {
+        Optional<PartNumber> number = partRepository.number(wish.product());
+        if (number.isEmpty() || !partnershipRepository.ids().contains(wish.party())) {
             return new NotGranted("part.unknown", "");
         }
         if (number.get().tracing() == Tracing.NONE) {
             return new NotGranted("part.not-traced", "");
         }
-        if (wish.codes() > 0 && !mandates.covers(session, wish.party(), wish.product())) {
+        if (wish.codes() > 0 && !mandates.covers(wish.party(), wish.product())) {
             return new NotGranted("part.not-authorised", "");
         }
-        Allotment allotment = allotments
-                .find(session, wish.party(), wish.product())
+        Allotment allotment = partAllotmentRepository
+                .find(wish.party(), wish.product())
                 .orElseGet(() -> new Allotment(unitOfWork.newId(), wish.party(), wish.product()));
-        long drawn = allotments.drawn(session, allotment);
+        long drawn = allotments.drawn(allotment);
         if (wish.codes() < drawn) {
             return new NotGranted("part.allot-drawn", String.format("%,d", drawn));
         }
         for (String gtin : wish.sources().orElse(List.of())) {
             if (allotments
-                    .withSource(session, wish.party(), gtin)
+                    .withSource(wish.party(), gtin)
                     .filter(other -> !other.id().equals(allotment.id()))
                     .isPresent()) {
                 return new NotGranted("supply.source-twice", gtin);
@@ -137,14 +144,14 @@ public class Allotting {
         wish.sources().ifPresent(allotment::approve);
         wish.marks().ifPresent(allotment::setMarks);
         allotment.grant(wish.codes(), who.accountId(), unitOfWork.now());
-        session.persist(allotment);
+        partAllotmentRepository.insert(allotment);
         return new Granted(wish.codes(), drawn);
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<Row> all() {
-        return unitOfWork.inOwnDatabase(session -> allotments.all(session).stream()
-                .map(allotment -> allotments.row(session, allotment))
+        return unitOfWork.inTransaction(() -> partAllotmentRepository.all().stream()
+                .map(allotment -> allotments.row(allotment))
                 .toList());
     }
 }

@@ -10,7 +10,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Says as which part number a manufacturer takes a supplier's goods of another brand. Call it outside transactions. */
 @ApplicationScoped
@@ -20,30 +19,38 @@ public class ApprovedSources {
     private final Mandates mandates;
     private final Accounts accounts;
     private final Quota quota;
+    private final PartAllotmentRepository partAllotmentRepository;
 
     @Inject
-    ApprovedSources(Databases databases, Allotments allotments, Mandates mandates, Accounts accounts, Quota quota) {
+    ApprovedSources(
+            Databases databases,
+            Allotments allotments,
+            Mandates mandates,
+            Accounts accounts,
+            Quota quota,
+            PartAllotmentRepository partAllotmentRepository) {
         this.databases = databases;
         this.allotments = allotments;
         this.mandates = mandates;
         this.accounts = accounts;
         this.quota = quota;
+        this.partAllotmentRepository = partAllotmentRepository;
     }
 
     public List<String> gtins(Party supplier) {
-        return databases.read(supplier.tenant(), session -> allotments.of(session, supplier.id())).stream()
+        return databases.readOnly(supplier.tenant(), () -> partAllotmentRepository.ofParty(supplier.id())).stream()
                 .flatMap(one -> one.sources().stream())
                 .toList();
     }
 
     public Optional<Allotment> find(Party supplier, String gtin) {
-        return databases.read(supplier.tenant(), session -> allotments.withSource(session, supplier.id(), gtin));
+        return databases.readOnly(supplier.tenant(), () -> allotments.withSource(supplier.id(), gtin));
     }
 
     /** Why so many of these goods cannot be supplied now. */
-    public Optional<Refusal> refusal(Party supplier, String gtin, int count) {
+    public Optional<Refusal> refusalInOwnTransaction(Party supplier, String gtin, int count) {
         return databases
-                .of(supplier.tenant(), session -> refusal(session, supplier, gtin, count))
+                .inTransaction(supplier.tenant(), () -> refusal(supplier, gtin, count))
                 .or(() -> issuer(supplier, gtin).isPresent()
                         ? Optional.empty()
                         : Optional.of(new Refusal(gtin, "supply.grant-again")));
@@ -55,17 +62,17 @@ public class ApprovedSources {
     }
 
     /** In a transaction on the manufacturer's database. */
-    Optional<Refusal> refusal(Session session, Party supplier, String gtin, int count) {
-        Optional<Allotment> allotment = allotments.withSource(session, supplier.id(), gtin);
+    Optional<Refusal> refusal(Party supplier, String gtin, int count) {
+        Optional<Allotment> allotment = allotments.withSource(supplier.id(), gtin);
         if (allotment.isEmpty()) {
             return Optional.of(new Refusal(gtin, "supply.not-approved"));
-        } else if (!mandates.covers(session, supplier.id(), allotment.get().productId())) {
+        } else if (!mandates.covers(supplier.id(), allotment.get().productId())) {
             return Optional.of(new Refusal(gtin, "part.not-authorised-now"));
         }
-        long left = allotment.get().granted() - allotments.drawn(session, allotment.get());
+        long left = allotment.get().granted() - allotments.drawn(allotment.get());
         if (count > left) {
             return Optional.of(new Refusal(gtin, "supply.over-grant").withArguments(Math.max(0, left)));
         }
-        return count > quota.left(session) ? Optional.of(new Refusal(gtin, "serials.brand-licence")) : Optional.empty();
+        return count > quota.left() ? Optional.of(new Refusal(gtin, "serials.brand-licence")) : Optional.empty();
     }
 }

@@ -2,7 +2,9 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CodeDownload;
+import com.jitrace.app.goods.code.CodeDownloadRepository;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.LabelAddresses;
 import com.jitrace.app.goods.code.RevealingCodes;
@@ -17,7 +19,6 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Writes the codes of a batch as CSV for a user to whom the brand allows it; each list is entered in the brand's downloads. */
 @ApplicationScoped
@@ -30,12 +31,21 @@ class CodeList {
     private final RevealingCodes revealing;
     private final LabelAddresses addresses;
     private final Clock clock;
+    private final CodeBatchRepository codeBatchRepository;
+    private final CodeDownloadRepository codeDownloadRepository;
 
     @Inject
-    CodeList(RevealingCodes revealing, LabelAddresses addresses, Clock clock) {
+    CodeList(
+            RevealingCodes revealing,
+            LabelAddresses addresses,
+            Clock clock,
+            CodeBatchRepository codeBatchRepository,
+            CodeDownloadRepository codeDownloadRepository) {
         this.revealing = revealing;
         this.addresses = addresses;
         this.clock = clock;
+        this.codeBatchRepository = codeBatchRepository;
+        this.codeDownloadRepository = codeDownloadRepository;
     }
 
     /**
@@ -44,17 +54,17 @@ class CodeList {
      *
      * @param who the user who gets the list; the entry names the organisation if it is another one
      */
-    Optional<String> write(Session session, Party supplier, String ref, SignedIn who, BaseUrl baseUrl) {
-        CodeBatch batch = session.find(CodeBatch.class, ref);
+    Optional<String> write(Party supplier, String ref, SignedIn who, BaseUrl baseUrl) {
+        CodeBatch batch = codeBatchRepository.find(ref).orElse(null);
         if (batch == null || batch.count() > CODES_MAX) {
             return Optional.empty();
         }
         return revealing
-                .openForPartner(session, supplier, who.organisationName(), CodePurpose.DRAWN_LIST, ref, batch.count())
-                .map(codes -> write(session, codes, who, baseUrl));
+                .openForPartner(supplier, who.organisationName(), CodePurpose.DRAWN_LIST, ref, batch.count())
+                .map(codes -> write(codes, who, baseUrl));
     }
 
-    private String write(Session session, RevealedCodes codes, SignedIn who, BaseUrl baseUrl) {
+    private String write(RevealedCodes codes, SignedIn who, BaseUrl baseUrl) {
         IssuedBatch batch = codes.batch();
         String gtin = batch.gtin().value();
         StringBuilder out = new StringBuilder(HEADER);
@@ -71,7 +81,7 @@ class CodeList {
         }
         String list = out.toString();
         String sha256 = Hash.over(list.getBytes(StandardCharsets.US_ASCII)).hex();
-        session.persist(new CodeDownload(batch.ref(), who, batch.batchCount(), sha256, clock.millis()));
+        codeDownloadRepository.insert(new CodeDownload(batch.ref(), who, batch.batchCount(), sha256, clock.millis()));
         return list;
     }
 

@@ -6,14 +6,22 @@ import com.jitrace.app.organisation.notification.Addressees;
 import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.EntryCertified;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
 
 /** Notifies a supplier of codes that it may draw or download, and the manufacturer of those that it drew. */
 @ApplicationScoped
 class CodeNotifications {
+
+    private final PartDrawRepository partDrawRepository;
+
+    @Inject
+    CodeNotifications(PartDrawRepository partDrawRepository) {
+        this.partDrawRepository = partDrawRepository;
+    }
+
     @Produces
     Subscriber notifier(Notifying notifying, Catalogue catalogue, Databases databases) {
         return new Notifier("part-code-notifications", notifying)
@@ -22,7 +30,7 @@ class CodeNotifications {
                         EntryCertified.class,
                         (manufacturer, issue) ->
                                 databases
-                                        .read(manufacturer, Allotments.drawerOf(Sql.of("?", issue.subject()))::texts)
+                                        .readOnly(manufacturer, () -> partDrawRepository.drawerOf(issue.subject()))
                                         .stream()
                                         .findFirst()
                                         .map(supplier -> new Addressees.AtSupplier(supplier)

@@ -10,8 +10,7 @@ import com.jitrace.app.organisation.tenancy.PartyScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.function.BiFunction;
-import org.hibernate.Session;
+import java.util.function.Function;
 
 /** The way between a supplier and its manufacturers. Call it outside transactions. */
 @ApplicationScoped
@@ -39,7 +38,7 @@ public class Customers {
 
     /** Runs the work in the database of each manufacturer of the signed-in supplier. */
     @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.DISTRIBUTOR})
-    public <T> List<T> each(BiFunction<Session, Customer, List<T>> work) {
+    public <T> List<T> each(Function<Customer, List<T>> work) {
         return organisations.parties(user.required().organisation(), PartyScope.NOT_DECLINED).stream()
                 .filter(party -> !party.tenant().equals(party.organisation()))
                 .map(party -> new Customer(
@@ -47,7 +46,7 @@ public class Customers {
                         organisations.find(party.tenant()).orElseThrow().name(),
                         party.id(),
                         organisations.brandParty(party.tenant())))
-                .flatMap(customer -> databases.of(customer.id(), session -> work.apply(session, customer)).stream())
+                .flatMap(customer -> databases.inTransaction(customer.id(), () -> work.apply(customer)).stream())
                 .toList();
     }
 }

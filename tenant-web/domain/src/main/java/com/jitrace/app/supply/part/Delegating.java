@@ -47,7 +47,12 @@ public class Delegating {
     private final ReadModelQueries readModelQueries;
 
     @Inject
-    Delegating(UnitOfWork unitOfWork, Outbox outbox, Organisations organisations, Partners partners, ReadModelQueries readModelQueries) {
+    Delegating(
+            UnitOfWork unitOfWork,
+            Outbox outbox,
+            Organisations organisations,
+            Partners partners,
+            ReadModelQueries readModelQueries) {
         this.unitOfWork = unitOfWork;
         this.outbox = outbox;
         this.organisations = organisations;
@@ -58,7 +63,7 @@ public class Delegating {
     /** The authorisations that the signed-in supplier was given or gave. */
     public List<CertifiedAuthorisation> all() {
         Set<String> own = Set.copyOf(organisations.partyIds(unitOfWork.user().organisation()));
-        return unitOfWork.inOwnDatabase(readModelQueries::authorisations).stream()
+        return unitOfWork.inTransaction(readModelQueries::authorisations).stream()
                 .filter(auth -> own.contains(auth.toParty()) || own.contains(auth.byParty()))
                 .toList();
     }
@@ -108,8 +113,7 @@ public class Delegating {
                 Optional.of(parent));
         long row = unitOfWork.inDatabaseOf(
                 who.organisation(),
-                session ->
-                        outbox.add(session, who.organisation(), own.get().id(), "authorise", who, List.of(statement)));
+                () -> outbox.add(who.organisation(), own.get().id(), "authorise", who, List.of(statement)));
         return new Delegated(row, statement.auth());
     }
 }

@@ -19,9 +19,7 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /**
  * Lets a supplier draw codes from the manufacturer's quota, within its allotment, a valid authorisation and the manufacturer's licence; one lock in
@@ -67,6 +65,8 @@ public class DrawingCodes {
     private final Events events;
     private final SecurityLog log;
     private final BatchRefs batchRefs;
+    private final PartAllotmentRepository partAllotmentRepository;
+    private final PartDrawRepository partDrawRepository;
 
     @Inject
     DrawingCodes(
@@ -80,7 +80,9 @@ public class DrawingCodes {
             Accounts accounts,
             Events events,
             SecurityLog log,
-            BatchRefs batchRefs) {
+            BatchRefs batchRefs,
+            PartAllotmentRepository partAllotmentRepository,
+            PartDrawRepository partDrawRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.allotments = allotments;
@@ -92,6 +94,8 @@ public class DrawingCodes {
         this.events = events;
         this.log = log;
         this.batchRefs = batchRefs;
+        this.partAllotmentRepository = partAllotmentRepository;
+        this.partDrawRepository = partDrawRepository;
     }
 
     /**
@@ -108,30 +112,29 @@ public class DrawingCodes {
         Optional<SignedIn> granter = own.flatMap(mine -> unitOfWork
                 .inDatabaseOf(
                         mine.tenant(),
-                        session -> allotments.find(session, mine.id(), product).map(Allotment::grantedBy))
+                        () -> partAllotmentRepository.find(mine.id(), product).map(Allotment::grantedBy))
                 .flatMap(accounts::byId));
         if (own.isEmpty() || granter.isEmpty()) {
             return new NotDrawn("part.unknown", "");
         }
         String ref = batchRefs.unusedRef();
-        return unitOfWork.inDatabaseOf(own.get().tenant(), session -> {
-            reserving.alone(session);
-            Optional<Allotment> allotment = allotments.find(session, party, product);
-            if (allotment.isEmpty() || !mandates.covers(session, party, product)) {
+        return unitOfWork.inDatabaseOf(own.get().tenant(), () -> {
+            reserving.alone();
+            Optional<Allotment> allotment = partAllotmentRepository.find(party, product);
+            if (allotment.isEmpty() || !mandates.covers(party, product)) {
                 return new NotDrawn("part.not-authorised-now", "");
             }
-            long left = allotment.get().granted() - allotments.drawn(session, allotment.get());
+            long left = allotment.get().granted() - allotments.drawn(allotment.get());
             if (count > left) {
                 return new NotDrawn("part.draw-left", String.format("%,d", Math.max(0, left)));
             }
-            OrderingCodes.Order order = reserving.reserve(session, granter.get(), ref, product, count);
+            OrderingCodes.Order order = reserving.reserve(granter.get(), ref, product, count);
             if (order instanceof OrderingCodes.NotOrdered not) {
                 return new NotDrawn(
                         not.code().equals("order.licence") ? "part.draw-licence" : not.code(), not.argument());
             }
-            session.persist(new Draw(ref, allotment.get().id(), count, who.accountId(), unitOfWork.now()));
+            partDrawRepository.insert(new Draw(ref, allotment.get().id(), count, who.accountId(), unitOfWork.now()));
             events.publish(
-                    session,
                     new CodesDrawn(ref, who.organisationName(), granter.get().accountId()));
             return new Drawn(ref);
         });
@@ -144,8 +147,7 @@ public class DrawingCodes {
         for (Party party : organisations.parties(who.organisation(), PartyScope.NOT_DECLINED)) {
             if (!party.tenant().equals(party.organisation())) {
                 BaseUrl address = list.address(party.tenant());
-                Fetch fetch =
-                        unitOfWork.inDatabaseOf(party.tenant(), session -> fetch(session, who, party, ref, address));
+                Fetch fetch = unitOfWork.inDatabaseOf(party.tenant(), () -> fetch(who, party, ref, address));
                 if (fetch instanceof Fetched) {
                     log.record(who, SecurityEvent.Kind.EXPORT, ref + ".csv");
                 }
@@ -157,24 +159,24 @@ public class DrawingCodes {
         return new Unknown();
     }
 
-    private Fetch fetch(Session session, SignedIn who, Party party, String ref, BaseUrl address) {
-        Draw draw = session.find(Draw.class, ref, LockModeType.PESSIMISTIC_WRITE);
-        Optional<Allotment> mine = allotments.of(session, party.id()).stream()
+    private Fetch fetch(SignedIn who, Party party, String ref, BaseUrl address) {
+        Draw draw = partDrawRepository.lock(ref).orElse(null);
+        Optional<Allotment> mine = partAllotmentRepository.ofParty(party.id()).stream()
                 .filter(allotment -> draw != null && allotment.id().equals(draw.allotmentId()))
                 .findAny();
         if (draw == null || mine.isEmpty() || !draw.isPrinted()) {
             return new Unknown();
         }
-        if (!mandates.covers(session, party.id(), mine.get().productId())) {
+        if (!mandates.covers(party.id(), mine.get().productId())) {
             return new NotFetched("part.not-authorised-now");
         }
-        if (readModelQueries.batch(session, ref).isEmpty()) {
+        if (readModelQueries.batch(ref).isEmpty()) {
             return new NotFetched("part.not-yet");
         }
         if (draw.fetched() >= FETCHES_MAX) {
             return new NotFetched("part.fetched-out");
         }
-        Optional<String> csv = list.write(session, party, ref, who, address);
+        Optional<String> csv = list.write(party, ref, who, address);
         if (csv.isEmpty()) {
             return new Unknown();
         }

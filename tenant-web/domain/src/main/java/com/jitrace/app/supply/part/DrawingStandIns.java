@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.adoption.AdoptingLabels;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.expected.ItemLists;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.outcome.RolledBack;
@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.chain.entry.Cancel;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Goods;
@@ -22,8 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import org.hibernate.Session;
 
 /** Issues and cancels the unprinted items that stand in, in a manufacturer's records, for supplied items of another brand. */
 @ApplicationScoped
@@ -32,8 +30,12 @@ public class DrawingStandIns {
     private final ApprovedSources sources;
     private final Allotments allotments;
     private final AdoptingLabels adopting;
-    private final Catalogue catalogue;
+
     private final Outbox outbox;
+    private final ProductRepository productRepository;
+    private final CodeBatchRepository codeBatchRepository;
+    private final PartDrawRepository partDrawRepository;
+    private final BatchQueries batchQueries;
 
     @Inject
     DrawingStandIns(
@@ -41,14 +43,21 @@ public class DrawingStandIns {
             ApprovedSources sources,
             Allotments allotments,
             AdoptingLabels adopting,
-            Catalogue catalogue,
-            Outbox outbox) {
+            Outbox outbox,
+            ProductRepository productRepository,
+            CodeBatchRepository codeBatchRepository,
+            PartDrawRepository partDrawRepository,
+            BatchQueries batchQueries) {
         this.unitOfWork = unitOfWork;
         this.sources = sources;
         this.allotments = allotments;
         this.adopting = adopting;
-        this.catalogue = catalogue;
+
         this.outbox = outbox;
+        this.productRepository = productRepository;
+        this.codeBatchRepository = codeBatchRepository;
+        this.partDrawRepository = partDrawRepository;
+        this.batchQueries = batchQueries;
     }
 
     /**
@@ -56,18 +65,17 @@ public class DrawingStandIns {
      *
      * @param alongside runs once, in the manufacturer's transaction
      */
-    public Optional<Refusal> draw(
-            Party supplier, List<AdoptingLabels.ForeignLabels> batches, Consumer<Session> alongside) {
+    public Optional<Refusal> draw(Party supplier, List<AdoptingLabels.ForeignLabels> batches, Runnable alongside) {
         Map<String, SignedIn> issuers = new HashMap<>();
         batches.forEach(
                 one -> sources.issuer(supplier, one.gtin()).ifPresent(issuer -> issuers.put(one.gtin(), issuer)));
         adopting.prepare(supplier.tenant());
         try {
-            return unitOfWork.inDatabaseOf(supplier.tenant(), session -> {
-                allotments.lock(session);
-                if (session.find(Draw.class, batches.getFirst().ref()) == null) {
-                    batches.forEach(one -> draw(session, supplier, one, Optional.ofNullable(issuers.get(one.gtin()))));
-                    alongside.accept(session);
+            return unitOfWork.inDatabaseOf(supplier.tenant(), () -> {
+                allotments.lock();
+                if (partDrawRepository.find(batches.getFirst().ref()).isEmpty()) {
+                    batches.forEach(one -> draw(supplier, one, Optional.ofNullable(issuers.get(one.gtin()))));
+                    alongside.run();
                 }
                 return Optional.empty();
             });
@@ -76,52 +84,46 @@ public class DrawingStandIns {
         }
     }
 
-    private void draw(
-            Session session, Party supplier, AdoptingLabels.ForeignLabels labels, Optional<SignedIn> granter) {
-        sources.refusal(session, supplier, labels.gtin(), labels.texts().size()).ifPresent(refusal -> {
+    private void draw(Party supplier, AdoptingLabels.ForeignLabels labels, Optional<SignedIn> granter) {
+        sources.refusal(supplier, labels.gtin(), labels.texts().size()).ifPresent(refusal -> {
             throw new RolledBack(List.of(refusal));
         });
         SignedIn issuer = granter.orElseThrow(() -> new RolledBack(List.of(new Refusal("", "supply.grant-again"))));
         Allotment allotment =
-                allotments.withSource(session, supplier.id(), labels.gtin()).orElseThrow();
-        adopting.adopt(
-                        session,
-                        issuer,
-                        catalogue.find(session, allotment.productId()).orElseThrow(),
-                        supplier.id(),
-                        labels)
+                allotments.withSource(supplier.id(), labels.gtin()).orElseThrow();
+        adopting.adopt(issuer, productRepository.find(allotment.productId()).orElseThrow(), supplier.id(), labels)
                 .ifPresent(fault -> {
                     throw new RolledBack(List.of(new Refusal("", fault.why().key())
                             .withArguments(fault.why().arguments().toArray())));
                 });
-        session.persist(new Draw(
+        partDrawRepository.insert(new Draw(
                         labels.ref(),
                         allotment.id(),
                         labels.texts().size(),
                         unitOfWork.user().accountId(),
                         unitOfWork.now())
                 .standingInFor(labels.gtin()));
-        session.flush();
+        partDrawRepository.flush();
     }
 
     /** The rows of the manufacturer's outbox that issue these batches. */
     public List<Long> issues(Party supplier, List<String> refs) {
         return unitOfWork.readDatabaseOf(
                 supplier.tenant(),
-                session -> refs.stream()
-                        .map(ref -> session.find(CodeBatch.class, ref).outboxId())
+                () -> refs.stream()
+                        .map(ref -> codeBatchRepository.find(ref).orElseThrow().outboxId())
                         .toList());
     }
 
     /** Repeatable; does nothing for a batch that was never issued. */
     public void cancel(Party supplier, String ref, BitSet standIns) {
-        unitOfWork.inDatabaseOf(supplier.tenant(), session -> {
-            allotments.lock(session);
-            Pieces open = Pieces.of(ref, adopting.forget(session, supplier.tenant(), ref, standIns));
-            Optional.ofNullable(session.find(CertifiedBatch.class, ref))
+        unitOfWork.inDatabaseOf(supplier.tenant(), () -> {
+            allotments.lock();
+            Pieces open = Pieces.of(ref, adopting.forget(supplier.tenant(), ref, standIns));
+            batchQueries
+                    .findBatch(ref)
                     .ifPresent(batch -> ItemLists.portions(open.items())
                             .forEach(some -> outbox.addAgain(
-                                    session,
                                     supplier.tenant(),
                                     batch.brand(),
                                     new Cancel(new Goods.Loose(some), Details.none()))));

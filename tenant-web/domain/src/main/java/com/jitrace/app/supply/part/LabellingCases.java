@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.UnitRepository;
@@ -35,6 +34,8 @@ public class LabellingCases {
     private final UnitLabelRepository unitLabelRepository;
     private final Supplying supplying;
     private final CodeLookup codeLookup;
+    private final PartRepository partRepository;
+    private final UnitRepository unitRepository;
 
     @Inject
     LabellingCases(
@@ -42,37 +43,38 @@ public class LabellingCases {
             Organisations organisations,
             UnitLabelRepository unitLabelRepository,
             Supplying supplying,
-            CodeLookup codeLookup) {
+            CodeLookup codeLookup,
+            PartRepository partRepository,
+            UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.unitLabelRepository = unitLabelRepository;
         this.supplying = supplying;
         this.codeLookup = codeLookup;
+        this.partRepository = partRepository;
+        this.unitRepository = unitRepository;
     }
 
     /** The cases of own parts that the supplier has, or has shipped and that are not received yet. */
     public List<CaseLabel> cases() {
         OrganisationId self = unitOfWork.user().organisation();
         List<String> parties = organisations.partyIds(self);
-        Sql query = Sql.of(
-                "SELECT unit, ref FROM rm_run r WHERE custodian IN (?) AND unit <> '' AND status = 'released'"
-                        + " AND EXISTS (SELECT 1 FROM part_record p WHERE p.ref = r.ref) GROUP BY unit, ref ORDER BY ref, MIN(first_index) LIMIT ?",
-                parties,
-                LABELS_MAX);
-        return unitOfWork.inDatabaseOf(self, session -> {
-            List<BatchInCase> cases = query.list(session, BatchInCase.class);
-            Map<BatchInCase, List<ItemRun>> contents = new UnitRepository(session)
+
+        return unitOfWork.inDatabaseOf(self, () -> {
+            List<PartRepository.BatchInCase> cases = partRepository.batchesInCases(parties, LABELS_MAX);
+            Map<PartRepository.BatchInCase, List<ItemRun>> contents =
+                    unitRepository
                             .directlyInAny(cases.stream()
-                                    .map(BatchInCase::unit)
+                                    .map(PartRepository.BatchInCase::unit)
                                     .distinct()
                                     .toList())
                             .stream()
-                            .collect(Collectors.groupingBy(
-                                    row -> new BatchInCase(row.run().state().unit(), row.ref())));
+                            .collect(Collectors.groupingBy(row -> new PartRepository.BatchInCase(
+                                    row.run().state().unit(), row.ref())));
             return cases.stream()
                     .flatMap(one -> Stream.ofNullable(contents.get(one))
                             .map(rows -> new CaseLabel(
-                                    unitLabelRepository.sscc(session, one.unit()).orElse(one.unit()),
+                                    unitLabelRepository.sscc(one.unit()).orElse(one.unit()),
                                     one.ref(),
                                     rows.getFirst().run().first(),
                                     rows.getLast().run().last(),
@@ -82,8 +84,6 @@ public class LabellingCases {
                     .toList();
         });
     }
-
-    private record BatchInCase(String unit, String ref) {}
 
     /** The labels of these cases of one batch as PDF; empty when there are none. */
     public Optional<byte[]> labels(String ref) {
@@ -103,16 +103,9 @@ public class LabellingCases {
                 .orElse("");
         return unitOfWork.inDatabaseOf(
                 who.organisation(),
-                session -> cases.stream()
+                () -> cases.stream()
                         .map(one -> {
-                            List<String> lots = Sql.of(
-                                            "SELECT DISTINCT lot FROM part_record r WHERE ref = ? AND first_index <= ? AND last_index >= ? AND lot <> ''"
-                                                    + " AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = r.outbox_id AND o.state = 'REFUSED') ORDER BY lot LIMIT ?",
-                                            ref,
-                                            one.last(),
-                                            one.first(),
-                                            LOTS_MAX)
-                                    .texts(session);
+                            List<String> lots = partRepository.lotsOf(ref, one.last(), one.first(), LOTS_MAX);
                             return one.holding(gtin, part, lots);
                         })
                         .toList());

@@ -2,13 +2,24 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxRow;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
 /** Says which supplier makes the parts of a batch, in the manufacturer's database and the caller's transaction. */
-public record MakerQueries(Session session) {
+@Dependent
+public class MakerQueries {
+
+    private final Session session;
+
+    @Inject
+    MakerQueries(Session session) {
+        this.session = session;
+    }
+
     /** The condition that a supplier has drawn the batch in this column. */
     public static String isDrawn(String refColumn) {
         return "EXISTS (SELECT 1 FROM part_draw drawn WHERE drawn.ref = " + refColumn + ")";
@@ -16,7 +27,7 @@ public record MakerQueries(Session session) {
 
     /** The party of the supplier for which the batch was drawn. */
     public Optional<String> drawerOf(String ref) {
-        return Allotments.drawerOf(Sql.of("?", Sql.ascii(ref))).texts(session).stream()
+        return PartDrawRepository.drawerOf(Sql.of("?", Sql.ascii(ref))).texts(session).stream()
                 .findFirst();
     }
 

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /**
  * Checks whether a supplier is authorised to commission a part number now. An authorisation from the manufacturer is checked in the manufacturer's
@@ -25,41 +24,47 @@ public class Mandates {
     private static final String COMMISSION = "commission";
 
     private final ReadModelQueries readModelQueries;
-    private final Partners partners;
+
     private final ChainGateway chain;
     private final Clock clock;
+    private final PartnershipRepository partnershipRepository;
+    private final PartRepository partRepository;
 
     @Inject
-    Mandates(ReadModelQueries readModelQueries, Partners partners, ChainGateway chain, Clock clock) {
+    Mandates(
+            ReadModelQueries readModelQueries,
+            ChainGateway chain,
+            Clock clock,
+            PartnershipRepository partnershipRepository,
+            PartRepository partRepository) {
         this.readModelQueries = readModelQueries;
-        this.partners = partners;
+
         this.chain = chain;
         this.clock = clock;
+        this.partnershipRepository = partnershipRepository;
+        this.partRepository = partRepository;
     }
 
     /** Call it in a transaction on the manufacturer's database. */
-    public boolean covers(Session session, String party, String product) {
-        List<CertifiedAuthorisation> given = authorisations(session, party, product);
+    public boolean covers(String party, String product) {
+        List<CertifiedAuthorisation> given = authorisations(party, product);
         if (given.isEmpty()) {
             return false;
         }
-        Set<String> suppliers = partners.ids(session);
+        Set<String> suppliers = partnershipRepository.ids();
         return given.stream().anyMatch(auth -> !suppliers.contains(auth.byParty()) || inForceUpwards(auth.id()));
     }
 
     /** The specifications that a supplier may read, newest first: without an authorisation in force, none that was written after its last one. */
-    List<SpecificationVersion> readableVersions(Session session, Allotment allotment) {
-        long until = covers(session, allotment.partyId(), allotment.productId())
-                ? Long.MAX_VALUE
-                : lastTrusted(session, allotment);
-        return new PartRepository(session)
-                .versions(allotment.productId()).stream()
-                        .filter(version -> version.writtenAt() <= until)
-                        .toList();
+    List<SpecificationVersion> readableVersions(Allotment allotment) {
+        long until = covers(allotment.partyId(), allotment.productId()) ? Long.MAX_VALUE : lastTrusted(allotment);
+        return partRepository.versions(allotment.productId()).stream()
+                .filter(version -> version.writtenAt() <= until)
+                .toList();
     }
 
-    private long lastTrusted(Session session, Allotment allotment) {
-        Map<String, CertifiedAuthorisation> all = readModelQueries.authorisations(session).stream()
+    private long lastTrusted(Allotment allotment) {
+        Map<String, CertifiedAuthorisation> all = readModelQueries.authorisations().stream()
                 .collect(Collectors.toMap(CertifiedAuthorisation::id, auth -> auth));
         return all.values().stream()
                 .filter(auth -> auth.toParty().equals(allotment.partyId())
@@ -76,9 +81,9 @@ public class Mandates {
         return parent == null ? own : Math.min(own, end(parent, all));
     }
 
-    private List<CertifiedAuthorisation> authorisations(Session session, String party, String product) {
+    private List<CertifiedAuthorisation> authorisations(String party, String product) {
         long now = clock.millis();
-        return readModelQueries.authorisations(session).stream()
+        return readModelQueries.authorisations().stream()
                 .filter(auth -> auth.toParty().equals(party) && auth.allows(COMMISSION, now) && auth.covers(product))
                 .toList();
     }

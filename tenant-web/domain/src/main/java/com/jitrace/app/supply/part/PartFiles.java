@@ -84,8 +84,7 @@ public class PartFiles {
     }
 
     private boolean isAllotted(Party own, String product, String hash) {
-        return unitOfWork.inDatabaseOf(
-                own.tenant(), session -> allotments.sharesFile(session, own.id(), product, hash));
+        return unitOfWork.inDatabaseOf(own.tenant(), () -> allotments.sharesFile(own.id(), product, hash));
     }
 
     private Shown shown(OrganisationId organisation, MediaFile file) {

@@ -28,6 +28,7 @@ public class PartLabelPrinter {
     private final LabelAddresses addresses;
     private final Supplying supplying;
     private final SecurityLog log;
+    private final MakerQueries makerQueries;
 
     @Inject
     PartLabelPrinter(
@@ -35,12 +36,14 @@ public class PartLabelPrinter {
             RevealingCodes revealing,
             LabelAddresses addresses,
             Supplying supplying,
-            SecurityLog log) {
+            SecurityLog log,
+            MakerQueries makerQueries) {
         this.unitOfWork = unitOfWork;
         this.revealing = revealing;
         this.addresses = addresses;
         this.supplying = supplying;
         this.log = log;
+        this.makerQueries = makerQueries;
     }
 
     /** Empty unless the signed-in supplier has drawn the batch, is still authorised, and the batch has this index. */
@@ -71,7 +74,7 @@ public class PartLabelPrinter {
                 .map(codes -> {
                     NavigableMap<Integer, StoredRecord> records = new TreeMap<>();
                     unitOfWork
-                            .inOwnDatabase(session -> new MakerQueries(session).records(ref))
+                            .inTransaction(() -> makerQueries.records(ref))
                             .forEach(one -> records.put(one.first(), one));
                     log.record(who, SecurityEvent.Kind.EXPORT, ref + ".pdf");
                     return PartLabel.pdf(IntStream.range(first, end)

@@ -2,6 +2,8 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -11,13 +13,17 @@ import java.util.Set;
 import org.hibernate.Session;
 
 /** Queries for part numbers, specifications and records in one organisation's database, in the caller's transaction. */
-public final class PartRepository {
+@Dependent
+public class PartRepository {
+    record BatchInCase(String unit, String ref) {}
+
     /** Most rows in one result. */
     public static final int ROWS_MAX = 2_000;
 
     private final Session session;
 
-    public PartRepository(Session session) {
+    @Inject
+    PartRepository(Session session) {
         this.session = session;
     }
 
@@ -160,5 +166,50 @@ public final class PartRepository {
     public List<Long> submissions(String ref) {
         return Sql.of("SELECT DISTINCT outbox_id FROM part_record WHERE ref = ? AND outbox_id > 0", ref)
                 .list(session, row -> row.getLong(1));
+    }
+
+    List<BatchInCase> batchesInCases(List<String> parties, int labelsMax) {
+        Sql query = Sql.of(
+                "SELECT unit, ref FROM rm_run r WHERE custodian IN (?) AND unit <> '' AND status = 'released'"
+                        + " AND EXISTS (SELECT 1 FROM part_record p WHERE p.ref = r.ref) GROUP BY unit, ref ORDER BY ref, MIN(first_index) LIMIT ?",
+                parties,
+                labelsMax);
+        return query.list(session, BatchInCase.class);
+    }
+
+    List<String> lotsOf(String ref, int last, int first, int lotsMax) {
+        return Sql.of(
+                        "SELECT DISTINCT lot FROM part_record r WHERE ref = ? AND first_index <= ? AND last_index >= ? AND lot <> ''"
+                                + " AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = r.outbox_id AND o.state = 'REFUSED') ORDER BY lot LIMIT ?",
+                        ref,
+                        last,
+                        first,
+                        lotsMax)
+                .texts(session);
+    }
+
+    List<StoredRecord> newestRecords(int rowsMax) {
+        return session.createQuery(
+                        "from StoredRecord r order by r.writtenAt desc, r.ref, r.firstIndex", StoredRecord.class)
+                .setMaxResults(rowsMax)
+                .list();
+    }
+
+    void insert(PartNumber partNumber) {
+        session.persist(partNumber);
+    }
+
+    void flush() {
+        session.flush();
+    }
+
+    void insert(SpecificationVersion specificationVersion) {
+        session.persist(specificationVersion);
+    }
+
+    public List<String> refsWithRecords() {
+        return session.createQuery("select r.ref from StoredRecord r", String.class)
+                .setMaxResults(1)
+                .list();
     }
 }

@@ -7,13 +7,11 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationComparison;
 import com.jitrace.app.supply.specification.SpecificationDocument;
-import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.chain.merkle.Opening;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Reads the records of parts that the signed-in organisation wrote or received with a shipment. Values that it cannot open are shown as sealed. */
 @ApplicationScoped
@@ -36,35 +34,33 @@ public class ReadingRecords {
 
     private final Databases databases;
     private final CurrentUser user;
+    private final PartChainQueries partChainQueries;
+    private final PartRepository partRepository;
 
     @Inject
-    ReadingRecords(Databases databases, CurrentUser user) {
+    ReadingRecords(
+            Databases databases, CurrentUser user, PartChainQueries partChainQueries, PartRepository partRepository) {
         this.databases = databases;
         this.user = user;
+        this.partChainQueries = partChainQueries;
+        this.partRepository = partRepository;
     }
 
     /** The records of an item, newest first, without those that the chain refused. */
     public List<Row> of(String ref, int index) {
-        return databases.of(user.required().organisation(), session -> {
-            PartRepository parts = new PartRepository(session);
-            return parts.records(ref, index).stream()
-                    .filter(stored -> !refused(session, stored))
-                    .map(stored -> row(parts, stored))
+        return databases.inTransaction(user.required().organisation(), () -> {
+            return partRepository.records(ref, index).stream()
+                    .filter(stored -> !partChainQueries.refused(stored))
+                    .map(stored -> row(partRepository, stored))
                     .toList();
         });
     }
 
     /** The organisation's records, newest first. */
     public List<Row> newest(int rowsMax) {
-        return databases.of(user.required().organisation(), session -> {
-            PartRepository parts = new PartRepository(session);
-            return session
-                    .createQuery(
-                            "from StoredRecord r order by r.writtenAt desc, r.ref, r.firstIndex", StoredRecord.class)
-                    .setMaxResults(rowsMax)
-                    .list()
-                    .stream()
-                    .map(stored -> row(parts, stored))
+        return databases.inTransaction(user.required().organisation(), () -> {
+            return partRepository.newestRecords(rowsMax).stream()
+                    .map(stored -> row(partRepository, stored))
                     .toList();
         });
     }
@@ -81,13 +77,5 @@ public class ReadingRecords {
                 stored.outboxId() > 0,
                 madeBy.map(wanted -> wanted.compare(read.record().measured())),
                 madeBy.map(Specification::attachments).orElse(List.of()));
-    }
-
-    public static boolean refused(Session session, StoredRecord stored) {
-        if (stored.outboxId() == 0) {
-            return false;
-        }
-        OutboxRow row = session.find(OutboxRow.class, stored.outboxId());
-        return row != null && row.state() == OutboxRow.State.REFUSED;
     }
 }

@@ -6,6 +6,8 @@ import com.jitrace.app.supply.specification.SpecificationComparison;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -36,9 +38,11 @@ public final class RecordFactQueries {
     private record Seal(String commitment, String content) {}
 
     private final Session session;
+    private final PartRepository partRepository;
     private final Map<String, Optional<Specification>> specifications = new HashMap<>();
 
-    public RecordFactQueries(Session session) {
+    public RecordFactQueries(PartRepository partRepository, Session session) {
+        this.partRepository = partRepository;
         this.session = session;
     }
 
@@ -78,7 +82,7 @@ public final class RecordFactQueries {
         return specifications
                 .computeIfAbsent(
                         read.record().specification(),
-                        hash -> new PartRepository(session).specificationOf(hash).map(SpecificationVersion::specification))
+                        hash -> partRepository.specificationOf(hash).map(SpecificationVersion::specification))
                 .stream()
                 .flatMap(wanted -> wanted.compare(read.record().measured()).deviations().stream())
                 .filter(one -> !read.sealed().containsKey(one.name()))
@@ -87,5 +91,22 @@ public final class RecordFactQueries {
 
     private static CanonicalJson json(String text) {
         return CanonicalJson.parse(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Holds what each {@link RecordFactQueries} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final PartRepository partRepository;
+        private final Session session;
+
+        @Inject
+        Factory(PartRepository partRepository, Session session) {
+            this.partRepository = partRepository;
+            this.session = session;
+        }
+
+        public RecordFactQueries create() {
+            return new RecordFactQueries(partRepository, session);
+        }
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.media.ProductFiles;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -14,7 +14,6 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Makes a manufacturer's product a part number, with its requirements and the way it is traced. */
 @ApplicationScoped
@@ -36,43 +35,53 @@ public class Specifying {
     public record Row(Product product, PartNumber number, SpecificationVersion specification) {}
 
     private final Databases databases;
-    private final Catalogue catalogue;
+
     private final CurrentUser user;
     private final Clock clock;
     private final ProductFiles files;
+    private final ProductRepository productRepository;
+    private final PartRepository partRepository;
 
     @Inject
-    Specifying(Databases databases, Catalogue catalogue, CurrentUser user, Clock clock, ProductFiles files) {
+    Specifying(
+            Databases databases,
+            CurrentUser user,
+            Clock clock,
+            ProductFiles files,
+            ProductRepository productRepository,
+            PartRepository partRepository) {
         this.databases = databases;
-        this.catalogue = catalogue;
+
         this.user = user;
         this.clock = clock;
         this.files = files;
+        this.productRepository = productRepository;
+        this.partRepository = partRepository;
     }
 
     /** Writes the next version of a part number's specification; the first one makes the product a part number. */
     public Outcome specify(String product, Tracing tracing, Specification specification) {
         SignedIn who = user.required();
-        return databases.of(who.organisation(), session -> {
-            if (catalogue.find(session, product).isEmpty()) {
+        return databases.inTransaction(who.organisation(), () -> {
+            if (productRepository.find(product).isEmpty()) {
                 return new UnknownProduct();
             }
-            PartRepository parts = new PartRepository(session);
-            PartNumber number = parts.number(product).orElseGet(() -> {
+
+            PartNumber number = partRepository.number(product).orElseGet(() -> {
                 PartNumber added = new PartNumber(product);
-                session.persist(added);
+                partRepository.insert(added);
                 return added;
             });
-            specification.attachments().forEach(one -> files.keep(session, one.sha256()));
-            Optional<SpecificationVersion> newest = parts.specification(product);
+            specification.attachments().forEach(one -> files.keep(one.sha256()));
+            Optional<SpecificationVersion> newest = partRepository.specification(product);
             if (newest.isPresent() && newest.get().hash().equals(specification.hash())) {
                 number.specified(tracing, number.version(), clock.millis());
                 return new Specified(number.version(), specification.hash());
             }
             int version = number.version() + 1;
             number.specified(tracing, version, clock.millis());
-            session.flush();
-            session.persist(new SpecificationVersion(
+            partRepository.flush();
+            partRepository.insert(new SpecificationVersion(
                     new SpecificationVersion.Id(product, version), specification, who.displayName(), clock.millis()));
             return new Specified(version, specification.hash());
         });
@@ -81,26 +90,26 @@ public class Specifying {
     /** The signed-in manufacturer's part numbers. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<Row> all() {
-        return databases.of(
+        return databases.inTransaction(
                 user.required().organisation(),
-                session -> new PartRepository(session)
-                        .numbers().stream()
-                                .flatMap(number -> row(session, number.productId()).stream())
-                                .toList());
+                () -> partRepository.numbers().stream()
+                        .flatMap(number -> row(number.productId()).stream())
+                        .toList());
     }
 
     /** One part number of the signed-in manufacturer. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public Optional<Row> find(String product) {
-        return databases.of(user.required().organisation(), session -> row(session, product));
+        return databases.inTransaction(user.required().organisation(), () -> row(product));
     }
 
-    private Optional<Row> row(Session session, String product) {
-        PartRepository parts = new PartRepository(session);
-        return parts.specification(product)
+    private Optional<Row> row(String product) {
+
+        return partRepository
+                .specification(product)
                 .map(newest -> new Row(
-                        catalogue.find(session, product).orElseThrow(),
-                        parts.number(product).orElseThrow(),
+                        productRepository.find(product).orElseThrow(),
+                        partRepository.number(product).orElseThrow(),
                         newest));
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.part;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -17,23 +17,25 @@ public class SupplierProgressQueries {
 
     private final UnitOfWork unitOfWork;
     private final Supplying supplying;
-    private final Outbox outbox;
+
+    private final OutboxRepository outboxRepository;
 
     @Inject
-    SupplierProgressQueries(UnitOfWork unitOfWork, Supplying supplying, Outbox outbox) {
+    SupplierProgressQueries(UnitOfWork unitOfWork, Supplying supplying, OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
         this.supplying = supplying;
-        this.outbox = outbox;
+
+        this.outboxRepository = outboxRepository;
     }
 
     public SupplierProgress read() {
-        if (unitOfWork.inOwnDatabase(session -> outbox.hasAny(session, Act.SHIP.written()))) {
+        if (unitOfWork.inTransaction(() -> outboxRepository.hasAny(Act.SHIP.written()))) {
             return new SupplierProgress(true, true, true, true);
         }
         return new SupplierProgress(
                 supplying.offers().stream().anyMatch(offer -> offer.sources().isEmpty()),
                 !supplying.drawn().isEmpty(),
-                unitOfWork.inOwnDatabase(session -> outbox.hasAny(session, Act.COMMISSION.written())),
+                unitOfWork.inTransaction(() -> outboxRepository.hasAny(Act.COMMISSION.written())),
                 false);
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -13,7 +13,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /**
  * Shows a supplier the part numbers that it may make, and for which manufacturer. A supplier names a manufacturer by its own party for it, which
@@ -60,23 +59,34 @@ public class Supplying {
             int fetched) {}
 
     private final UnitOfWork unitOfWork;
-    private final Catalogue catalogue;
+
     private final Organisations organisations;
     private final Allotments allotments;
     private final Mandates mandates;
+    private final ProductRepository productRepository;
+    private final PartAllotmentRepository partAllotmentRepository;
+    private final PartDrawRepository partDrawRepository;
+    private final PartRepository partRepository;
 
     @Inject
     Supplying(
             UnitOfWork unitOfWork,
-            Catalogue catalogue,
             Organisations organisations,
             Allotments allotments,
-            Mandates mandates) {
+            Mandates mandates,
+            ProductRepository productRepository,
+            PartAllotmentRepository partAllotmentRepository,
+            PartDrawRepository partDrawRepository,
+            PartRepository partRepository) {
         this.unitOfWork = unitOfWork;
-        this.catalogue = catalogue;
+
         this.organisations = organisations;
         this.allotments = allotments;
         this.mandates = mandates;
+        this.productRepository = productRepository;
+        this.partAllotmentRepository = partAllotmentRepository;
+        this.partDrawRepository = partDrawRepository;
+        this.partRepository = partRepository;
     }
 
     /** Every part number for which the signed-in supplier has an allotment. */
@@ -90,16 +100,16 @@ public class Supplying {
         String addressee = organisations.brandParty(party.tenant());
         return unitOfWork.inDatabaseOf(
                 party.tenant(),
-                session -> allotments.of(session, party.id()).stream()
-                        .flatMap(allotment -> part(session, allotment)
+                () -> partAllotmentRepository.ofParty(party.id()).stream()
+                        .flatMap(allotment -> part(allotment)
                                 .map(part -> new Offer(
                                         party.id(),
                                         manufacturer,
                                         addressee,
                                         part,
                                         allotment.granted(),
-                                        allotments.drawn(session, allotment),
-                                        mandates.covers(session, party.id(), allotment.productId()),
+                                        allotments.drawn(allotment),
+                                        mandates.covers(party.id(), allotment.productId()),
                                         allotment.sources()))
                                 .stream())
                         .toList());
@@ -111,10 +121,10 @@ public class Supplying {
                 .flatMap(party -> unitOfWork
                         .inDatabaseOf(
                                 party.tenant(),
-                                session -> allotments.of(session, party.id()).stream()
-                                        .flatMap(allotment -> allotments.draws(session, allotment).stream()
+                                () -> partAllotmentRepository.ofParty(party.id()).stream()
+                                        .flatMap(allotment -> partDrawRepository.draws(allotment).stream()
                                                 .filter(Draw::isPrinted)
-                                                .map(draw -> allotments.batch(session, party, allotment, draw)))
+                                                .map(draw -> allotments.batch(party, allotment, draw)))
                                         .toList())
                         .stream())
                 .toList();
@@ -127,18 +137,18 @@ public class Supplying {
                 .toList();
     }
 
-    private Optional<Part> part(Session session, Allotment allotment) {
+    private Optional<Part> part(Allotment allotment) {
         String product = allotment.productId();
-        PartRepository parts = new PartRepository(session);
-        return mandates.readableVersions(session, allotment).stream()
+
+        return mandates.readableVersions(allotment).stream()
                 .findFirst()
-                .flatMap(newest -> catalogue
-                        .find(session, product)
+                .flatMap(newest -> productRepository
+                        .find(product)
                         .map(found -> new Part(
                                 product,
                                 found.name(),
                                 found.gtin(),
-                                parts.number(product).orElseThrow().tracing(),
+                                partRepository.number(product).orElseThrow().tracing(),
                                 newest.version(),
                                 newest.specification())));
     }

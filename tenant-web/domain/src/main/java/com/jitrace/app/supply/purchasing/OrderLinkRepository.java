@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.GrantorFactQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -36,7 +37,7 @@ public class OrderLinkRepository {
                         "REPLACE INTO part_order_link (party_id, product_id, number, token_hash, valid_until, "
                                 + Grantor.COLUMNS + ") VALUES (?, ?)",
                         List.of(order.party(), order.product(), order.number(), tokenHash, validUntil),
-                        grantor.values())
+                        GrantorFactQueries.values(grantor))
                 .execute(session);
     }
 

@@ -84,7 +84,7 @@ public class OrderLinkService {
         String hash = Secrets.sha256(token);
         return (parts.matches() ? users.brand(parts.group(1)) : Optional.<Organisation>empty())
                 .flatMap(brand -> unitOfWork
-                        .readDatabaseOf(brand.id(), session -> links.find(hash, unitOfWork.now(), UPLOADS_MAX))
+                        .readDatabaseOf(brand.id(), () -> links.find(hash, unitOfWork.now(), UPLOADS_MAX))
                         .filter(link -> users.mayStillMakeLinks(link.grantor()))
                         .flatMap(link -> {
                             users.actFor(brand, link.accountId());

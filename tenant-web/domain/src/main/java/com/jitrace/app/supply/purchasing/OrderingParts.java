@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.Allotting;
 import com.jitrace.app.supply.part.Customers;
+import com.jitrace.app.supply.part.PartAllotmentRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Instant;
@@ -38,12 +39,24 @@ public class OrderingParts {
     private final UnitOfWork work;
     private final Customers customers;
     private final Events events;
+    private final Session session;
+    private final PartAllotmentRepository partAllotmentRepository;
+    private final PartOrderRepository partOrderRepository;
 
     @Inject
-    OrderingParts(UnitOfWork work, Customers customers, Events events) {
+    OrderingParts(
+            UnitOfWork work,
+            Customers customers,
+            Events events,
+            Session session,
+            PartAllotmentRepository partAllotmentRepository,
+            PartOrderRepository partOrderRepository) {
         this.work = work;
         this.customers = customers;
         this.events = events;
+        this.session = session;
+        this.partAllotmentRepository = partAllotmentRepository;
+        this.partOrderRepository = partOrderRepository;
     }
 
     /** Orders from a supplier to which codes of the part number are granted, and tells it. */
@@ -56,43 +69,26 @@ public class OrderingParts {
             return Outcome.DAY;
         }
         SignedIn who = work.user();
-        return work.inOwnDatabase(session -> {
-            if (Sql.of(
-                            "SELECT id FROM part_allotment WHERE party_id = ? AND product_id = ? FOR UPDATE",
-                            Sql.ascii(key.party()),
-                            Sql.ascii(key.product()))
-                    .texts(session)
-                    .isEmpty()) {
+        return work.inTransaction(() -> {
+            if (partAllotmentRepository.lock(key.party(), key.product())) {
                 return Outcome.NOT_GRANTED;
             }
-            if (find(session, key).isPresent()) {
+            if (find(key).isPresent()) {
                 return Outcome.NUMBER_TAKEN;
             }
-            Sql.of(
-                            "INSERT INTO part_order (party_id, product_id, number, pieces, due_day, ordered_by, ordered_at) VALUES (?)",
-                            List.of(
-                                    key.party(),
-                                    key.product(),
-                                    key.number(),
-                                    pieces,
-                                    due.toEpochDay(),
-                                    who.accountId(),
-                                    work.now()))
-                    .execute(session);
-            events.publish(
-                    session,
-                    new PartOrderPlaced(
-                            work.newId(), key.party(), key.product(), key.number(), pieces, due.toString()));
+            partOrderRepository.insert(key, pieces, due, who.accountId(), work.now());
+            events.publish(new PartOrderPlaced(
+                    work.newId(), key.party(), key.product(), key.number(), pieces, due.toString()));
             return Outcome.DONE;
         });
     }
 
     /** Cancels what is not delivered yet. */
     public Outcome cancel(PartOrder.Key key) {
-        return work.inOwnDatabase(session -> {
-            Outcome outcome = change(session, key, Sql.of("cancelled_at = ?", work.now()));
+        return work.inTransaction(() -> {
+            Outcome outcome = change(key, Sql.of("cancelled_at = ?", work.now()));
             if (outcome == Outcome.DONE) {
-                events.publish(session, new PartOrderCancelled(work.newId(), key.party(), key.product(), key.number()));
+                events.publish(new PartOrderCancelled(work.newId(), key.party(), key.product(), key.number()));
             }
             return outcome;
         });
@@ -106,18 +102,16 @@ public class OrderingParts {
         }
         String supplierName = work.user().organisationName();
         return customers
-                .<Outcome>each((session, customer) -> {
+                .<Outcome>each(customer -> {
                     if (!customer.party().equals(key.party())
-                            || change(session, key, Sql.of("promised_day = ?", day.toEpochDay())) != Outcome.DONE) {
+                            || change(key, Sql.of("promised_day = ?", day.toEpochDay())) != Outcome.DONE) {
                         return List.of();
                     }
-                    boolean late = find(session, key).orElseThrow().isPromisedLate();
-                    Sql.of("SELECT ordered_by FROM part_order WHERE ?", key.condition())
-                            .texts(session)
-                            .forEach(account -> events.publish(
-                                    session,
-                                    new PartOrderPromised(
-                                            work.newId(), supplierName, key.number(), day.toString(), late, account)));
+                    boolean late = find(key).orElseThrow().isPromisedLate();
+                    partOrderRepository
+                            .orderedBy(key)
+                            .forEach(account -> events.publish(new PartOrderPromised(
+                                    work.newId(), supplierName, key.number(), day.toString(), late, account)));
                     return List.of(Outcome.DONE);
                 })
                 .stream()
@@ -128,22 +122,16 @@ public class OrderingParts {
     /** The manufacturer's orders, late ones first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<PartOrder> placed() {
-        return work.inOwnDatabase(session -> PartOrder.list(session, Sql.of("s.name"), Sql.of("TRUE"), today()));
+        return work.inTransaction(() -> partOrderRepository.placed(today()));
     }
 
     Optional<PartOrder> findOpen(PartOrder.Key key) {
-        return work.inOwnDatabase(session -> find(session, key)).filter(PartOrder::isOpen);
+        return work.inTransaction(() -> find(key)).filter(PartOrder::isOpen);
     }
 
     /** The number of orders that are late. */
     public long late() {
-        return work
-                .inOwnDatabase(session -> PartOrder.list(
-                        session,
-                        Sql.of("s.name"),
-                        Sql.of("o.filled = 0 AND o.due_day < ?", today().toEpochDay()),
-                        today()))
-                .stream()
+        return work.inTransaction(() -> partOrderRepository.late(today())).stream()
                 .filter(PartOrder::isOpen)
                 .count();
     }
@@ -151,26 +139,20 @@ public class OrderingParts {
     /** The orders that the signed-in supplier got. */
     @Allowed(Role.SUPPLIER)
     public List<PartOrder> received() {
-        return customers.each((session, customer) -> PartOrder.list(
-                session, Sql.of("?", customer.name()), Sql.of("o.party_id = ?", customer.party()), today()));
+        return customers.each(customer -> partOrderRepository.received(customer.name(), customer.party(), today()));
     }
 
-    private Outcome change(Session session, PartOrder.Key key, Sql change) {
-        if (find(session, key).filter(PartOrder::isOpen).isEmpty()) {
+    private Outcome change(PartOrder.Key key, Sql change) {
+        if (find(key).filter(PartOrder::isOpen).isEmpty()) {
             return Outcome.NOT_OPEN;
         }
-        Sql.of("UPDATE part_order SET ? WHERE ?", change, key.condition()).execute(session);
+        Sql.of("UPDATE part_order SET ? WHERE ?", change, PartOrderRepository.condition(key))
+                .execute(session);
         return Outcome.DONE;
     }
 
-    private Optional<PartOrder> find(Session session, PartOrder.Key key) {
-        return PartOrder.list(
-                        session,
-                        Sql.of("s.name"),
-                        Sql.of("o.id IN (SELECT id FROM part_order WHERE ?)", key.condition()),
-                        today())
-                .stream()
-                .findFirst();
+    private Optional<PartOrder> find(PartOrder.Key key) {
+        return partOrderRepository.find(key, today());
     }
 
     /** Yesterday counts too, because it is still today west of Greenwich. */

@@ -69,6 +69,8 @@ public class SupplierRatingQueries {
     private final Organisations organisations;
     private final ReadModelQueries readModelQueries;
     private final OrderingParts orders;
+    private final Session session;
+    private final BlockedParts.Factory blockedPartsFactory;
 
     @Inject
     SupplierRatingQueries(
@@ -76,12 +78,16 @@ public class SupplierRatingQueries {
             Customers customers,
             Organisations organisations,
             ReadModelQueries readModelQueries,
-            OrderingParts orders) {
+            OrderingParts orders,
+            Session session,
+            BlockedParts.Factory blockedPartsFactory) {
         this.unitOfWork = unitOfWork;
         this.customers = customers;
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.orders = orders;
+        this.session = session;
+        this.blockedPartsFactory = blockedPartsFactory;
     }
 
     /** By the names of part and supplier. */
@@ -90,17 +96,17 @@ public class SupplierRatingQueries {
         OrganisationId self = unitOfWork.user().organisation();
         String brand = organisations.ownParty(self).map(Party::id).orElse("");
         List<PartOrder> placed = orders.placed();
-        return unitOfWork.inDatabaseOf(self, session -> {
-            BlockedParts marks = new BlockedParts(session, readModelQueries);
-            return supplies(session, Sql.of("TRUE")).stream()
+        return unitOfWork.inDatabaseOf(self, () -> {
+            BlockedParts marks = blockedPartsFactory.create(readModelQueries);
+            return supplies(Sql.of("TRUE")).stream()
                     .map(supply -> {
-                        Blocked blocked = blocked(session, marks, supply, brand);
+                        Blocked blocked = blocked(marks, supply, brand);
                         return new SupplyFigures(
                                 supply.key(),
                                 supply.supplier(),
                                 supply.part(),
-                                whereabouts(session, supply, brand, blocked),
-                                quality(session, supply, blocked),
+                                whereabouts(supply, brand, blocked),
+                                quality(supply, blocked),
                                 placed.stream()
                                         .filter(order -> order.key().party().equals(supply.party())
                                                 && order.key().product().equals(supply.product()))
@@ -113,7 +119,7 @@ public class SupplierRatingQueries {
     /** The pieces behind the number of refused ones, newest first; none for a key that this organisation does not have. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<RefusedPiece> refused(String key) {
-        return unitOfWork.inOwnDatabase(session -> Sql.of(
+        return unitOfWork.inTransaction(() -> Sql.of(
                         "SELECT p.ref, p.item_index, p.refused_for, p.findings FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN receiving_part p ON p.ref = d.ref"
                                 + " WHERE CONCAT(a.party_id, '-', a.product_id) = ? AND p.state <> 'IN' AND p.refused_for <> '' ORDER BY p.changed_at DESC, p.ref, p.item_index LIMIT ?",
                         Sql.ascii(key),
@@ -149,11 +155,11 @@ public class SupplierRatingQueries {
     }
 
     private List<Stopped> stopped(Sql wanted) {
-        return customers.each((session, customer) -> {
-            BlockedParts marks = new BlockedParts(session, readModelQueries);
-            return supplies(session, Sql.of("a.party_id = ? AND ?", customer.party(), wanted)).stream()
+        return customers.each(customer -> {
+            BlockedParts marks = blockedPartsFactory.create(readModelQueries);
+            return supplies(Sql.of("a.party_id = ? AND ?", customer.party(), wanted)).stream()
                     .map(supply -> {
-                        Blocked blocked = blocked(session, marks, supply, customer.brandParty());
+                        Blocked blocked = blocked(marks, supply, customer.brandParty());
                         return new Stopped(customer.name(), supply.part(), blocked.held(), blocked.recalledPieces());
                     })
                     .filter(one -> one.held() + one.recalled() > 0)
@@ -161,7 +167,7 @@ public class SupplierRatingQueries {
         });
     }
 
-    private static List<Supply> supplies(Session session, Sql wanted) {
+    private List<Supply> supplies(Sql wanted) {
         return Sql.of(
                         "SELECT a.party_id, s.name, a.product_id, p.name, a.id FROM part_allotment a JOIN partner s ON s.party_id = a.party_id"
                                 + " JOIN product p ON p.id = a.product_id WHERE ? ORDER BY p.name, s.name",
@@ -177,12 +183,12 @@ public class SupplierRatingQueries {
                                         .texts(session)));
     }
 
-    private Blocked blocked(Session session, BlockedParts marks, Supply supply, String brand) {
+    private Blocked blocked(BlockedParts marks, Supply supply, String brand) {
         long held = 0;
         Map<String, BitSet> recalled = new TreeMap<>();
         long inStock = 0;
         for (String ref : supply.refs()) {
-            for (Run run : marks.mayConcern(supply.product(), ref) ? readModelQueries.runs(session, ref) : List.<Run>of()) {
+            for (Run run : marks.mayConcern(supply.product(), ref) ? readModelQueries.runs(ref) : List.<Run>of()) {
                 ItemState state = run.state();
                 if (!Set.of(ItemState.ISSUED, ItemState.CANCELLED, ItemState.DESTROYED)
                         .contains(state.status())) {
@@ -202,8 +208,7 @@ public class SupplierRatingQueries {
         return new Blocked(held, recalled, inStock);
     }
 
-    private static SupplyFigures.Whereabouts whereabouts(
-            Session session, Supply supply, String brand, Blocked blocked) {
+    private SupplyFigures.Whereabouts whereabouts(Supply supply, String brand, Blocked blocked) {
         Map<String, Long> places = Sql.of(PLACES, brand, brand, supply.refs()).sums(session);
         long atGate = Sql.of(
                         "SELECT COUNT(*) FROM ? AND r.addressee <> '' AND p.ref IN (?)",
@@ -226,7 +231,7 @@ public class SupplierRatingQueries {
                 sentBack);
     }
 
-    private static SupplyFigures.Quality quality(Session session, Supply supply, Blocked blocked) {
+    private SupplyFigures.Quality quality(Supply supply, Blocked blocked) {
         Map<String, Long> judged = Sql.of(
                         "SELECT IF(state = 'IN', '', refused_for) AS against_it, COUNT(*) FROM receiving_part WHERE ref IN (?) AND (state = 'IN' OR refused_for <> '') GROUP BY against_it",
                         supply.refs())
@@ -242,12 +247,12 @@ public class SupplierRatingQueries {
                         .map(one -> new SupplyFigures.Refused(one.getKey(), one.getValue()))
                         .toList(),
                 blocked.recalled().entrySet().stream()
-                        .mapToLong(batch -> accepted(session, batch.getKey(), batch.getValue()))
+                        .mapToLong(batch -> accepted(batch.getKey(), batch.getValue()))
                         .sum());
     }
 
     /** How many of these pieces of a batch came in. */
-    private static long accepted(Session session, String ref, BitSet pieces) {
+    private long accepted(String ref, BitSet pieces) {
         return Sql.of(
                         "SELECT item_index FROM receiving_part WHERE ref = ? AND state = 'IN' AND item_index BETWEEN ? AND ?",
                         ref,

@@ -8,9 +8,7 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Customers;
-import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -30,41 +28,24 @@ public class TakingPartsBack {
 
     private final Customers customers;
     private final RecordingMovements movements;
+    private final PurchasingQueries purchasingQueries;
 
     @Inject
-    TakingPartsBack(Customers customers, RecordingMovements movements) {
+    TakingPartsBack(Customers customers, RecordingMovements movements, PurchasingQueries purchasingQueries) {
         this.customers = customers;
         this.movements = movements;
+        this.purchasingQueries = purchasingQueries;
     }
 
     public List<Parcel> coming() {
-        return customers.each((session, customer) -> Sql.of(
-                        "SELECT s.id, d.name, s.seen, g.pieces, s.words FROM (SELECT p.scan_id, MIN(p.product_id) AS product, COUNT(*) AS pieces FROM ? GROUP BY p.scan_id) g"
-                                + " JOIN receiving_scan s ON s.id = g.scan_id JOIN product d ON d.id = g.product ORDER BY s.decided_at",
-                        returned(customer))
-                .list(
-                        session,
-                        row -> new Parcel(
-                                row.getString(1),
-                                customer.name(),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getInt(4),
-                                row.getString(5))));
+        return customers.each(customer -> purchasingQueries.returnedParcels(customer));
     }
 
     /** The supplier needs the act {@code receive}. */
     public Recorded arrived(String parcel, Optional<PlaceInput> where) {
-        List<Selection.Range> parts = customers.each((session, customer) -> Sql.of(
-                        "SELECT p.ref, p.item_index FROM ? AND p.scan_id = ?", returned(customer), Sql.ascii(parcel))
-                .list(session, row -> new Selection.Range(row.getString(1), row.getInt(2), row.getInt(2))));
+        List<Selection.Range> parts = customers.each(customer -> purchasingQueries.returnedItems(customer, parcel));
         return parts.isEmpty()
                 ? new Recorded.NotRecorded(List.of(new Refusal("", "purchasing.no-parcel")))
                 : movements.record(new ReceiveGoods(new Selection.OfRanges(parts), where));
-    }
-
-    private static Sql returned(Customers.Customer customer) {
-        return Sql.of(
-                "? WHERE p.state = 'RETURNED' AND r.addressee = ?", WaitingPartQueries.WITH_RUNS, customer.party());
     }
 }

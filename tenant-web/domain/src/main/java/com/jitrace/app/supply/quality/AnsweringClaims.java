@@ -7,7 +7,6 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.link.SupplyShipmentRepository;
 import com.jitrace.app.supply.part.Customers;
 import com.jitrace.app.supply.trace.Origin;
@@ -40,21 +39,29 @@ public class AnsweringClaims {
     private final CurrentUser user;
     private final Clock clock;
     private final Databases databases;
+    private final SupplyShipmentRepository supplyShipmentRepository;
+    private final QualityClaimRepository qualityClaimRepository;
 
     @Inject
-    AnsweringClaims(Customers customers, Events events, CurrentUser user, Clock clock, Databases databases) {
+    AnsweringClaims(
+            Customers customers,
+            Events events,
+            CurrentUser user,
+            Clock clock,
+            Databases databases,
+            SupplyShipmentRepository supplyShipmentRepository,
+            QualityClaimRepository qualityClaimRepository) {
         this.databases = databases;
         this.customers = customers;
         this.events = events;
         this.user = user;
         this.clock = clock;
+        this.supplyShipmentRepository = supplyShipmentRepository;
+        this.qualityClaimRepository = qualityClaimRepository;
     }
 
     public List<Claim> all() {
-        return customers
-                .each((session, customer) ->
-                        Claim.list(session, Sql.of("?", customer.name()), Sql.of("c.party_id = ?", customer.party())))
-                .stream()
+        return customers.each(customer -> qualityClaimRepository.ofSupplier(customer.name(), customer.party())).stream()
                 .map(this::aboutOwnItems)
                 .toList();
     }
@@ -62,13 +69,9 @@ public class AnsweringClaims {
     /** One claim; the manufacturer then sees that it was read. */
     public Optional<Claim> read(String id) {
         return customers
-                .each((session, customer) -> {
-                    Sql.of(
-                                    "UPDATE quality_claim c SET state = 'READ', changed_at = ? WHERE ? AND state = 'SENT'",
-                                    clock.millis(),
-                                    own(customer, id))
-                            .execute(session);
-                    return Claim.list(session, Sql.of("?", customer.name()), own(customer, id));
+                .each(customer -> {
+                    qualityClaimRepository.markRead(clock.millis(), customer, id);
+                    return qualityClaimRepository.find(customer, id);
                 })
                 .stream()
                 .findFirst()
@@ -82,40 +85,24 @@ public class AnsweringClaims {
         }
         SignedIn who = user.required();
         return customers
-                .<Outcome>each((session, customer) -> {
-                    List<Map.Entry<String, String>> open = Sql.of(
-                                    "SELECT c.sent_by, n.id FROM quality_claim c JOIN quality_notice n ON n.id = c.notice_id"
-                                            + " WHERE ? AND c.state IN ('SENT', 'READ') AND n.state <> 'CLOSED' FOR UPDATE",
-                                    own(customer, id))
-                            .list(session, row -> Map.entry(row.getString(1), row.getString(2)));
+                .<Outcome>each(customer -> {
+                    List<Map.Entry<String, String>> open = qualityClaimRepository.lockAnswerable(customer, id);
                     if (open.isEmpty()) {
                         return List.of();
                     }
-                    Sql.of(
-                                    "UPDATE quality_claim c SET state = ?, answer = ?, answered_by_name = ?, changed_at = ? WHERE ?",
-                                    (accepted ? Claim.State.ACCEPTED : Claim.State.DECLINED).name(),
-                                    words.strip(),
-                                    who.displayName(),
-                                    clock.millis(),
-                                    own(customer, id))
-                            .execute(session);
-                    events.publish(
-                            session,
-                            new ClaimAnswered(
-                                    id,
-                                    open.getFirst().getValue(),
-                                    who.organisationName(),
-                                    accepted,
-                                    open.getFirst().getKey()));
+                    qualityClaimRepository.setAnswer(
+                            accepted, words.strip(), who.displayName(), clock.millis(), customer, id);
+                    events.publish(new ClaimAnswered(
+                            id,
+                            open.getFirst().getValue(),
+                            who.organisationName(),
+                            accepted,
+                            open.getFirst().getKey()));
                     return List.of(Outcome.ANSWERED);
                 })
                 .stream()
                 .findFirst()
                 .orElse(Outcome.NOT_OPEN);
-    }
-
-    private static Sql own(Customers.Customer customer, String id) {
-        return Sql.of("c.id = ? AND c.party_id = ?", Sql.ascii(id), customer.party());
     }
 
     /** A supplier of goods under their own codes gets their numbers, by which it can trace them to the next supplier. */
@@ -125,7 +112,7 @@ public class AnsweringClaims {
                 .map(some -> new Pieces.Stretch(some.ref(), new Run.Span(some.first(), some.last())))
                 .toList());
         String own = Origin.of(
-                        databases.read(user.required().organisation(), session -> new SupplyShipmentRepository(session).asOwn(named)))
+                        databases.readOnly(user.required().organisation(), () -> supplyShipmentRepository.asOwn(named)))
                 .items()
                 .stream()
                 .map(Origin.Stretch::name)

@@ -12,9 +12,7 @@ import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.util.List;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Copies a supplier's notice to a manufacturer. It gets it once some of the goods have left the supplier, also inside other items; until then it is tried again. */
 @ApplicationScoped
@@ -25,6 +23,7 @@ class CopyingNotices implements Subscriber {
     private final Events events;
     private final Clock clock;
     private final WhereUsed whereUsed;
+    private final QualityNoticeRepository qualityNoticeRepository;
 
     @Inject
     CopyingNotices(
@@ -33,13 +32,15 @@ class CopyingNotices implements Subscriber {
             ReadModelQueries readModelQueries,
             Events events,
             Clock clock,
-            WhereUsed whereUsed) {
+            WhereUsed whereUsed,
+            QualityNoticeRepository qualityNoticeRepository) {
         this.whereUsed = whereUsed;
         this.databases = databases;
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.events = events;
         this.clock = clock;
+        this.qualityNoticeRepository = qualityNoticeRepository;
     }
 
     @Override
@@ -55,57 +56,43 @@ class CopyingNotices implements Subscriber {
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         NoticeGiven given = event.as(NoticeGiven.class);
-        if (!copy(organisation, databases.of(organisation, session -> message(session, given)))) {
+        if (!copy(organisation, databases.inTransaction(organisation, () -> qualityNoticeRepository.message(given)))) {
             return Result.TRY_LATER;
         }
-        databases.of(organisation, session -> {
-            session.find(NoticeDelivery.class, given.delivery()).told(clock.millis());
+        databases.inTransaction(organisation, () -> {
+            qualityNoticeRepository
+                    .findNoticeDelivery(given.delivery())
+                    .orElseThrow()
+                    .told(clock.millis());
             return true;
         });
         return Result.DONE;
     }
 
-    /** The notice for one manufacturer. */
-    private record Message(NoticeDelivery delivery, QualityNotice notice, List<Origin.Stretch> items) {}
-
-    private static Message message(Session session, NoticeGiven given) {
-        QualityNoticeRepository register = new QualityNoticeRepository(session);
-        QualityNotice notice = register.find(given.notice()).orElseThrow();
-        return new Message(
-                session.find(NoticeDelivery.class, given.delivery()),
-                notice,
-                register.items(notice).stream()
-                        .filter(some -> some.telling().equals(given.delivery()))
-                        .map(NoticeItems::stretch)
-                        .toList());
-    }
-
     /** The copy has an id that was chosen before, so a repetition after a crash finds it. */
-    private boolean copy(OrganisationId supplier, Message message) {
+    private boolean copy(OrganisationId supplier, QualityNoticeRepository.Message message) {
         NoticeDelivery delivery = message.delivery();
         String party = organisations.brandParty(delivery.tenant());
         String supplierName = organisations.find(supplier).orElseThrow().name();
         WhereUsed.Spread spread = whereUsed.spread(delivery.tenant(), new Origin("", "", message.items()));
         boolean haveLeft = spread.anySold()
                 || !Set.of(delivery.party()).containsAll(spread.byParty().keySet());
-        return databases.of(delivery.tenant(), session -> {
-            if (session.find(QualityNotice.class, delivery.id()) != null) {
+        return databases.inTransaction(delivery.tenant(), () -> {
+            if (qualityNoticeRepository.find(delivery.id()).isPresent()) {
                 return true;
             }
             boolean concerned = haveLeft
                     || message.items().stream()
-                            .anyMatch(some -> readModelQueries.concerns(session, some.ref(), some.span(), party));
+                            .anyMatch(some -> readModelQueries.concerns(some.ref(), some.span(), party));
             if (concerned) {
                 QualityNotice copy = message.notice().told(delivery.id(), delivery.party(), clock.millis());
-                session.persist(copy);
-                new QualityNoticeRepository(session).keep(copy, "", message.items(), 0);
-                events.publish(
-                        session,
-                        new NoticeReceived(
-                                delivery.id(),
-                                supplierName,
-                                copy.about(),
-                                copy.finding().severity()));
+                qualityNoticeRepository.insert(copy);
+                qualityNoticeRepository.keep(copy, "", message.items(), 0);
+                events.publish(new NoticeReceived(
+                        delivery.id(),
+                        supplierName,
+                        copy.about(),
+                        copy.finding().severity()));
             }
             return concerned;
         });

@@ -3,10 +3,10 @@ package com.jitrace.app.supply.quality;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.hold.StandardWords;
-import com.jitrace.app.supply.recall.RecallCoverage;
+import com.jitrace.app.supply.recall.RecallQueries;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.WhereUsed;
 import com.jitrace.app.sync.readmodel.PartQueries;
@@ -27,23 +27,38 @@ class FindingWarnings {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final WhereUsed whereUsed;
+    private final PartHoldRepository partHoldRepository;
+    private final QualityNoticeRepository qualityNoticeRepository;
+    private final RecallQueries recallQueries;
+    private final PartQueries partQueries;
 
     @Inject
-    FindingWarnings(Databases databases, ReadModelQueries readModelQueries, WhereUsed whereUsed) {
+    FindingWarnings(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            WhereUsed whereUsed,
+            PartHoldRepository partHoldRepository,
+            QualityNoticeRepository qualityNoticeRepository,
+            RecallQueries recallQueries,
+            PartQueries partQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.whereUsed = whereUsed;
+        this.partHoldRepository = partHoldRepository;
+        this.qualityNoticeRepository = qualityNoticeRepository;
+        this.recallQueries = recallQueries;
+        this.partQueries = partQueries;
     }
 
     /** Holds come last, with only the items that no other warning has. */
     List<Warning> all(OrganisationId brand) {
         List<Warning> all = new ArrayList<>();
-        for (QualityNotice notice : databases.of(brand, session -> new QualityNoticeRepository(session).warningCustomers())) {
+        for (QualityNotice notice : databases.inTransaction(brand, () -> qualityNoticeRepository.warningCustomers())) {
             String words =
                     notice.customerWords().isEmpty() ? StandardWords.CRITICAL_FAULT.stored() : notice.customerWords();
             all.add(new Warning(notice.id(), fault(words, notice.finding().severity()), ofNotice(brand, notice)));
         }
-        databases.of(brand, readModelQueries::recallsInForce).stream()
+        databases.inTransaction(brand, readModelQueries::recallsInForce).stream()
                 .map(RecallFlag::doc)
                 .distinct()
                 .forEach(document -> all.add(new Warning(
@@ -67,23 +82,23 @@ class FindingWarnings {
     Pieces ofNotice(OrganisationId brand, QualityNotice notice) {
         return affected(
                 brand,
-                databases.of(brand, session -> new QualityNoticeRepository(session).pieces(notice)),
+                databases.inTransaction(brand, () -> qualityNoticeRepository.pieces(notice)),
                 Stream.of(notice.lot()).filter(lot -> !lot.isEmpty()));
     }
 
     /** Those of the brands for which it works have no items here. */
     Pieces ofRecalls(OrganisationId brand, Predicate<RecallFlag> wanted) {
-        Pieces items = databases.of(
+        Pieces items = databases.inTransaction(
                 brand,
-                session -> RecallCoverage.read(readModelQueries, session, wanted).stream()
+                () -> recallQueries.coverages(readModelQueries, wanted).stream()
                         .flatMap(recall -> recall.items().entrySet().stream())
-                        .filter(batch -> readModelQueries.batch(session, batch.getKey()).isPresent())
+                        .filter(batch -> readModelQueries.batch(batch.getKey()).isPresent())
                         .map(batch -> Pieces.of(batch.getKey(), batch.getValue()))
                         .reduce(Pieces.NONE, Pieces::or));
         return affected(
                 brand,
                 items,
-                databases.of(brand, readModelQueries::recallsInForce).stream()
+                databases.inTransaction(brand, readModelQueries::recallsInForce).stream()
                         .filter(wanted)
                         .map(RecallFlag::target)
                         .filter(one -> one.scope().equals("lot"))
@@ -91,14 +106,14 @@ class FindingWarnings {
     }
 
     Pieces ofHolds(OrganisationId brand, Function<PartHoldRepository, List<PartHold.Target>> which) {
-        List<PartHold.Target> targets = databases.of(brand, session -> which.apply(new PartHoldRepository(session)));
+        List<PartHold.Target> targets = databases.inTransaction(brand, () -> which.apply(partHoldRepository));
         // a hold can name any numbers
-        Pieces items = databases.of(
+        Pieces items = databases.inTransaction(
                 brand,
-                session -> Pieces.of(targets.stream()
+                () -> Pieces.of(targets.stream()
                         .filter(one -> one.scope().equals(PartHold.ITEMS))
                         .flatMap(one -> readModelQueries
-                                .batch(session, one.target())
+                                .batch(one.target())
                                 .flatMap(batch ->
                                         new Run.Span(0, batch.count() - 1).and(new Run.Span(one.first(), one.last())))
                                 .map(span -> new Pieces.Stretch(one.target(), span))
@@ -114,14 +129,14 @@ class FindingWarnings {
     private Pieces affected(OrganisationId brand, Pieces items, Stream<String> lots) {
         Stream<Origin> ofLots = lots.distinct()
                 .flatMap(lot -> databases
-                        .of(
+                        .inTransaction(
                                 brand,
-                                session -> new PartQueries(session)
+                                () -> partQueries
                                         .lot(lot)
                                         .map(own -> new Origin(
                                                 "",
                                                 lot,
-                                                readModelQueries.madeIn(session, lot).stream()
+                                                readModelQueries.madeIn(lot).stream()
                                                         .map(row -> new Origin.Stretch(
                                                                 row.ref(),
                                                                 row.run().span()))

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /**
  * Creates quality notices. A supplier reports goods that it made or shipped to the manufacturers to which they belong; a manufacturer reports goods
@@ -44,6 +43,7 @@ public class GivingNotices {
     private final BatchOwnerRepository batchOwnerRepository;
     private final NamedGoodsFinder named;
     private final Events events;
+    private final QualityNoticeRepository qualityNoticeRepository;
 
     @Inject
     GivingNotices(
@@ -51,12 +51,14 @@ public class GivingNotices {
             Organisations organisations,
             BatchOwnerRepository batchOwnerRepository,
             NamedGoodsFinder named,
-            Events events) {
+            Events events,
+            QualityNoticeRepository qualityNoticeRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.batchOwnerRepository = batchOwnerRepository;
         this.named = named;
         this.events = events;
+        this.qualityNoticeRepository = qualityNoticeRepository;
     }
 
     /**
@@ -97,33 +99,27 @@ public class GivingNotices {
         if (!customers.isEmpty() && shares.isEmpty()) {
             return new NotGiven("quality.unknown", "");
         }
-        String id = unitOfWork.inDatabaseOf(who.organisation(), session -> {
+        String id = unitOfWork.inDatabaseOf(who.organisation(), () -> {
             QualityNotice notice = new QualityNotice(
                     unitOfWork.newId(), about, found.goods().lot(), finding, who.displayName(), unitOfWork.now());
-            return customers.isEmpty()
-                    ? keepOwn(session, notice, found.goods())
-                    : keepGiven(session, notice.given(), shares, customers);
+            return customers.isEmpty() ? keepOwn(notice, found.goods()) : keepGiven(notice.given(), shares, customers);
         });
 
         return new Given(id, found.goods().count());
     }
 
-    private String keepOwn(Session session, QualityNotice notice, Goods goods) {
-        session.persist(notice);
-        new QualityNoticeRepository(session).keep(notice, "", goods.items(), 0);
+    private String keepOwn(QualityNotice notice, Goods goods) {
+        qualityNoticeRepository.insert(notice);
+        qualityNoticeRepository.keep(notice, "", goods.items(), 0);
         events.publish(
-                session,
                 new NoticeChanged(unitOfWork.newId(), notice.id(), notice.about(), NoticeChanged.Change.WRITTEN));
         return notice.id();
     }
 
     /** Stores each manufacturer's goods separately, so that no manufacturer learns about the goods of another one. */
     private String keepGiven(
-            Session session,
-            QualityNotice notice,
-            Map<OrganisationId, List<Origin.Stretch>> shares,
-            List<Party> customers) {
-        session.persist(notice);
+            QualityNotice notice, Map<OrganisationId, List<Origin.Stretch>> shares, List<Party> customers) {
+        qualityNoticeRepository.insert(notice);
         int place = 0;
         for (Map.Entry<OrganisationId, List<Origin.Stretch>> share : shares.entrySet()) {
             String party = customers.stream()
@@ -132,10 +128,9 @@ public class GivingNotices {
                     .orElseThrow()
                     .id();
             NoticeDelivery one = new NoticeDelivery(unitOfWork.newId(), notice.id(), share.getKey(), party);
-            session.persist(one);
-            events.publish(
-                    session, new NoticeGiven(one.id(), notice.id(), one.tenant().value()));
-            new QualityNoticeRepository(session).keep(notice, one.id(), share.getValue(), place);
+            qualityNoticeRepository.insert(one);
+            events.publish(new NoticeGiven(one.id(), notice.id(), one.tenant().value()));
+            qualityNoticeRepository.keep(notice, one.id(), share.getValue(), place);
             place += share.getValue().size();
         }
         return notice.id();

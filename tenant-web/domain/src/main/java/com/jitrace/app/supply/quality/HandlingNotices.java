@@ -15,8 +15,7 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import org.hibernate.Session;
+import java.util.function.Function;
 
 /**
  * Handles quality notices at the manufacturer: holds the goods back, requests the recall of everything that contains them, and closes the notice. A
@@ -48,29 +47,36 @@ public class HandlingNotices {
     private final RecallingContents recalling;
     private final CurrentUser user;
     private final Clock clock;
+    private final QualityNoticeRepository qualityNoticeRepository;
 
     @Inject
     HandlingNotices(
-            Databases databases, HoldingParts holding, RecallingContents recalling, CurrentUser user, Clock clock) {
+            Databases databases,
+            HoldingParts holding,
+            RecallingContents recalling,
+            CurrentUser user,
+            Clock clock,
+            QualityNoticeRepository qualityNoticeRepository) {
         this.databases = databases;
         this.holding = holding;
         this.recalling = recalling;
         this.user = user;
         this.clock = clock;
+        this.qualityNoticeRepository = qualityNoticeRepository;
     }
 
     /** Holds the goods back: the receiving gate quarantines them and they cannot be built in, until another administrator lifts the hold. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Outcome hold(String id) {
         SignedIn who = user.required();
-        return change(id, (session, notice) -> {
+        return change(id, notice -> {
             if (!notice.isHoldable()) {
                 return new NotDone(notice.isHeld() ? "quality.held-already" : "quality.closed-already");
             }
             String reason = reason(notice);
-            List<String> holds = holding.hold(session, who, targets(new QualityNoticeRepository(session).goods(notice)), reason);
+            List<String> holds = holding.hold(who, targets(qualityNoticeRepository.goods(notice)), reason);
             notice.held(clock.millis());
-            return note(session, notice, deed(QualityNotice.State.HELD, "", holds));
+            return note(notice, deed(QualityNotice.State.HELD, "", holds));
         });
     }
 
@@ -97,24 +103,25 @@ public class HandlingNotices {
      */
     public Outcome askRecall(String id, RecallNotice words) {
         SignedIn who = user.required();
-        Optional<Origin> origin = databases.of(who.organisation(), session -> {
-            QualityNoticeRepository register = new QualityNoticeRepository(session);
-            return register.handled(id).map(notice -> register.goods(notice).origin(notice.about()));
+        Optional<Origin> origin = databases.inTransaction(who.organisation(), () -> {
+            return qualityNoticeRepository
+                    .handled(id)
+                    .map(notice -> qualityNoticeRepository.goods(notice).origin(notice.about()));
         });
         if (origin.isEmpty()) {
             return new Unknown();
         }
         RecallingContents.Asking asking = recalling.ask(origin.get(), words, new RecallingContents.Occasion() {
             @Override
-            public Optional<String> refuse(Session session) {
-                return refuseRecall(session, id);
+            public Optional<String> refuse() {
+                return refuseRecall(id);
             }
 
             @Override
-            public void asked(Session session, List<String> approvals) {
-                QualityNotice notice = new QualityNoticeRepository(session).handled(id).orElseThrow();
+            public void asked(List<String> approvals) {
+                QualityNotice notice = qualityNoticeRepository.handled(id).orElseThrow();
                 notice.recallAsked();
-                note(session, notice, deed(QualityNotice.State.RECALL_ASKED, words.reason(), approvals));
+                note(notice, deed(QualityNotice.State.RECALL_ASKED, words.reason(), approvals));
             }
         });
         return asking instanceof RecallingContents.Asked asked
@@ -122,13 +129,15 @@ public class HandlingNotices {
                 : new NotDone(((RecallingContents.NotAsked) asking).code());
     }
 
-    private static Optional<String> refuseRecall(Session session, String id) {
-        QualityNoticeRepository register = new QualityNoticeRepository(session);
-        QualityNotice notice = register.handled(id).orElseThrow();
+    private Optional<String> refuseRecall(String id) {
+
+        QualityNotice notice = qualityNoticeRepository.handled(id).orElseThrow();
         if (!notice.isOpen()) {
             return Optional.of("quality.closed-already");
         }
-        return register.recall(notice).canBeAsked() ? Optional.empty() : Optional.of("quality.recall-asked-already");
+        return qualityNoticeRepository.recall(notice).canBeAsked()
+                ? Optional.empty()
+                : Optional.of("quality.recall-asked-already");
     }
 
     /** Closes the notice; holds and recalls stay in force. */
@@ -136,21 +145,21 @@ public class HandlingNotices {
         if (words.isBlank() || words.length() > CLOSING_CHARACTERS_MAX) {
             return new NotDone("quality.closing-words");
         }
-        return change(id, (session, notice) -> {
+        return change(id, notice -> {
             if (!notice.isOpen()) {
                 return new NotDone("quality.closed-already");
             }
             notice.closed();
-            return note(session, notice, deed(QualityNotice.State.CLOSED, words.trim(), List.of()));
+            return note(notice, deed(QualityNotice.State.CLOSED, words.trim(), List.of()));
         });
     }
 
-    private Outcome change(String id, BiFunction<Session, QualityNotice, Outcome> change) {
-        return databases.of(
+    private Outcome change(String id, Function<QualityNotice, Outcome> change) {
+        return databases.inTransaction(
                 user.required().organisation(),
-                session -> new QualityNoticeRepository(session)
+                () -> qualityNoticeRepository
                         .handled(id)
-                        .map(notice -> change.apply(session, notice))
+                        .map(notice -> change.apply(notice))
                         .orElseGet(Unknown::new));
     }
 
@@ -158,8 +167,8 @@ public class HandlingNotices {
         return new QualityNoticeRepository.Deed(done, user.required(), clock.millis(), words, made);
     }
 
-    private static Outcome note(Session session, QualityNotice notice, QualityNoticeRepository.Deed deed) {
-        new QualityNoticeRepository(session).step(notice, deed);
+    private Outcome note(QualityNotice notice, QualityNoticeRepository.Deed deed) {
+        qualityNoticeRepository.step(notice, deed);
         return new Done(notice.state(), deed.outcome());
     }
 }

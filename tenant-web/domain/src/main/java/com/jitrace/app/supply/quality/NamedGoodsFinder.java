@@ -2,7 +2,6 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.link.SupplyShipmentRepository;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
@@ -10,7 +9,6 @@ import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.TracingParts;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.RunRepository;
 import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,8 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import org.hibernate.Session;
 
 /**
  * Resolves a text that names goods. A supplier finds goods that it made or shipped, a manufacturer those that it may see. Other goods give the same
@@ -36,36 +32,46 @@ class NamedGoodsFinder {
 
     record Nothing() implements Search {}
 
-    private static final Pattern BATCH = Pattern.compile("[0-9A-Z]{5}");
-
     private final Databases databases;
     private final TracingParts tracing;
     private final ReadModelQueries readModelQueries;
+    private final SupplyShipmentRepository supplyShipmentRepository;
+    private final PartRepository partRepository;
+    private final QualityQueries qualityQueries;
 
     @Inject
-    NamedGoodsFinder(Databases databases, TracingParts tracing, ReadModelQueries readModelQueries) {
+    NamedGoodsFinder(
+            Databases databases,
+            TracingParts tracing,
+            ReadModelQueries readModelQueries,
+            SupplyShipmentRepository supplyShipmentRepository,
+            PartRepository partRepository,
+            QualityQueries qualityQueries) {
         this.databases = databases;
         this.tracing = tracing;
         this.readModelQueries = readModelQueries;
+        this.supplyShipmentRepository = supplyShipmentRepository;
+        this.partRepository = partRepository;
+        this.qualityQueries = qualityQueries;
     }
 
     /** @param makers the supplier's parties; empty when a manufacturer asks */
     Search find(OrganisationId self, String typed, Set<String> makers) {
         String text = typed.trim();
         Optional<Origin> origin = tracing.find(text);
-        return databases.of(self, session -> {
-            List<StoredRecord> records = new SupplyShipmentRepository(session).withoutStandIns(new PartRepository(session).numbered(text));
+        return databases.inTransaction(self, () -> {
+            List<StoredRecord> records = supplyShipmentRepository.withoutStandIns(partRepository.numbered(text));
             boolean lot = origin.filter(found -> !found.lot().isEmpty()).isPresent();
             if (severalLots(records, makers) || lot && !records.isEmpty()) {
                 return new Several();
             }
             Goods named = origin.map(found -> new Goods(found.lot(), found.items()))
                     .or(() -> records.isEmpty() ? range(text) : Optional.empty())
-                    .or(() -> batch(session, text))
+                    .or(() -> qualityQueries.batch(text))
                     .orElseGet(() -> new Goods(
                             "", records.stream().map(NamedGoodsFinder::items).toList()));
             Goods goods = named.within(named.items().stream()
-                    .flatMap(some -> own(session, some, makers).stream())
+                    .flatMap(some -> own(some, makers).stream())
                     .toList());
             boolean known =
                     makers.isEmpty() ? !goods.isNothing() : !goods.items().isEmpty();
@@ -95,30 +101,18 @@ class NamedGoodsFinder {
         return ItemNumbers.read(text).map(items -> stretch(items.ref(), items.first(), items.last()));
     }
 
-    private static Goods stretch(String ref, int first, int last) {
+    static Goods stretch(String ref, int first, int last) {
         return new Goods("", List.of(new Origin.Stretch(ref, new Run.Span(first, last))));
     }
 
-    /** The visible part of a batch that another brand issued. */
-    private Optional<Goods> batch(Session session, String text) {
-        if (!BATCH.matcher(text).matches()) {
-            return Optional.empty();
-        }
-        return new RunRepository(session)
-                .bounds(Sql.of("r.ref = ?", text)).stream()
-                        .map(items -> Run.Span.of(items).getFirst())
-                        .map(span -> stretch(text, span.first(), span.last()))
-                        .findFirst();
-    }
-
-    private List<Origin.Stretch> own(Session session, Origin.Stretch some, Set<String> makers) {
+    private List<Origin.Stretch> own(Origin.Stretch some, Set<String> makers) {
         Run.Span span = some.span();
         List<Run.Span> own = makers.isEmpty()
-                ? readModelQueries.runs(session, some.ref(), span.first(), span.last()).stream()
+                ? readModelQueries.runs(some.ref(), span.first(), span.last()).stream()
                         .filter(run -> !run.state().status().isEmpty())
                         .map(Run::span)
                         .toList()
-                : readModelQueries.handled(session, some.ref(), span, makers);
+                : readModelQueries.handled(some.ref(), span, makers);
         return own.stream().map(known -> new Origin.Stretch(some.ref(), known)).toList();
     }
 }

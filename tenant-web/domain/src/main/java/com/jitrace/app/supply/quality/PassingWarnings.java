@@ -27,7 +27,6 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * Brings each manufacturer that has a brand's items up to date with the brand's warnings about them. It compares whole states, so a repeated or late event
@@ -43,6 +42,8 @@ class PassingWarnings implements Subscriber {
     private final FindingWarnings finding;
     private final ReceivingWarnings receiving;
     private final Notifying notifying;
+    private final SupplyLinkQueries supplyLinkQueries;
+    private final QualityNoticeRepository qualityNoticeRepository;
 
     @Inject
     PassingWarnings(
@@ -51,13 +52,17 @@ class PassingWarnings implements Subscriber {
             Projector projector,
             FindingWarnings finding,
             ReceivingWarnings receiving,
-            Notifying notifying) {
+            Notifying notifying,
+            SupplyLinkQueries supplyLinkQueries,
+            QualityNoticeRepository qualityNoticeRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.projector = projector;
         this.finding = finding;
         this.receiving = receiving;
         this.notifying = notifying;
+        this.supplyLinkQueries = supplyLinkQueries;
+        this.qualityNoticeRepository = qualityNoticeRepository;
     }
 
     @Override
@@ -79,7 +84,7 @@ class PassingWarnings implements Subscriber {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        List<String> parties = unitOfWork.readDatabaseOf(brand, session -> new SupplyLinkQueries(session).parties());
+        List<String> parties = unitOfWork.readDatabaseOf(brand, () -> supplyLinkQueries.parties());
         if (parties.isEmpty()) {
             return Result.DONE;
         }
@@ -104,8 +109,8 @@ class PassingWarnings implements Subscriber {
     private void pass(OrganisationId brand, Party supplier, List<Warning> warnings) {
         List<Pairing> links = unitOfWork.readDatabaseOf(
                 brand,
-                session -> new SupplyLinkQueries(session)
-                        .issuedTo(supplier.id(), Warning.itemsOf(warnings).refs()));
+                () -> supplyLinkQueries.issuedTo(
+                        supplier.id(), Warning.itemsOf(warnings).refs()));
         List<Warning> theirs = warnings.stream()
                 .map(one -> one.about(standIns(links, one.items())))
                 .filter(one -> !one.items().isEmpty())
@@ -115,7 +120,7 @@ class PassingWarnings implements Subscriber {
                 supplier,
                 Stream.concat(theirs.stream(), voided(brand, supplier).stream()).toList());
         if (supplier.organisation().equals(brand)) {
-            theirs.forEach(one -> unitOfWork.inDatabaseOf(brand, session -> noteDelivery(session, supplier, one)));
+            theirs.forEach(one -> unitOfWork.inDatabaseOf(brand, () -> noteDelivery(supplier, one)));
         } else {
             theirs.forEach(one -> tellDistributor(brand, supplier, one));
         }
@@ -125,7 +130,7 @@ class PassingWarnings implements Subscriber {
     private Optional<Warning> voided(OrganisationId brand, Party supplier) {
         FaultDescription fault = new FaultDescription(
                 StandardWords.SUPPLY_VOIDED.stored(), StandardWords.ASK_SUPPLIER.stored(), Severity.MAJOR);
-        return unitOfWork.readDatabaseOf(brand, session -> new SupplyLinkQueries(session).voided(supplier.id())).stream()
+        return unitOfWork.readDatabaseOf(brand, () -> supplyLinkQueries.voided(supplier.id())).stream()
                 .map(pairs -> Pieces.of(pairs.standInRef(), pairs.standInsOf(any -> true)))
                 .reduce(Pieces::or)
                 .filter(items -> !items.isEmpty())
@@ -141,16 +146,17 @@ class PassingWarnings implements Subscriber {
                 .toList());
     }
 
-    private boolean noteDelivery(Session session, Party supplier, Warning warning) {
-        QualityNoticeRepository register = new QualityNoticeRepository(session);
-        register.find(warning.cause())
-                .filter(notice -> register.tellings(notice).stream()
+    private boolean noteDelivery(Party supplier, Warning warning) {
+
+        qualityNoticeRepository
+                .find(warning.cause())
+                .filter(notice -> qualityNoticeRepository.tellings(notice).stream()
                         .noneMatch(one -> one.party().equals(supplier.id())))
                 .ifPresent(notice -> {
                     NoticeDelivery delivery =
                             new NoticeDelivery(unitOfWork.newId(), notice.id(), supplier.tenant(), supplier.id());
                     delivery.told(unitOfWork.now());
-                    session.persist(delivery);
+                    qualityNoticeRepository.insert(delivery);
                 });
         return true;
     }

@@ -6,6 +6,8 @@ import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +17,20 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** The quality notices in an organisation's database, in the caller's transaction. */
-record QualityNoticeRepository(Session session) {
+@Dependent
+class QualityNoticeRepository {
+    /** The notice for one manufacturer. */
+    record Message(NoticeDelivery delivery, QualityNotice notice, List<Origin.Stretch> items) {}
+
     static final int ROWS_MAX = 500;
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
+
+    private final Session session;
+
+    @Inject
+    QualityNoticeRepository(Session session) {
+        this.session = session;
+    }
 
     /** Newest first. */
     List<QualityNotice> all(int offset) {
@@ -142,5 +155,34 @@ record QualityNoticeRepository(Session session) {
                         some.span().last())));
         Sql.insert(
                 session, "INSERT INTO quality_notice_item (notice_id, place, ref, first_index, last_index)", rows, "");
+    }
+
+    Message message(NoticeGiven given) {
+
+        QualityNotice notice = this.find(given.notice()).orElseThrow();
+        return new Message(
+                session.find(NoticeDelivery.class, given.delivery()),
+                notice,
+                this.items(notice).stream()
+                        .filter(some -> some.telling().equals(given.delivery()))
+                        .map(NoticeItems::stretch)
+                        .toList());
+    }
+
+    Optional<NoticeDelivery> findNoticeDelivery(String id) {
+        return Optional.ofNullable(session.find(NoticeDelivery.class, id));
+    }
+
+    void insert(QualityNotice qualityNotice) {
+        session.persist(qualityNotice);
+    }
+
+    void insert(NoticeDelivery noticeDelivery) {
+        session.persist(noticeDelivery);
+    }
+
+    long countOpen() {
+        return Sql.of("SELECT COUNT(*) FROM quality_notice WHERE state NOT IN ('GIVEN', 'CLOSED')")
+                .number(session);
     }
 }

@@ -6,14 +6,12 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.trace.ImpactSummary;
 import com.jitrace.app.supply.trace.TracingParts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Reads the quality notices that the signed-in organisation wrote or received. */
 @ApplicationScoped
@@ -37,13 +35,20 @@ public class ReadingNotices {
     private final Organisations organisations;
     private final TracingParts tracing;
     private final CurrentUser user;
+    private final QualityNoticeRepository qualityNoticeRepository;
 
     @Inject
-    ReadingNotices(Databases databases, Organisations organisations, TracingParts tracing, CurrentUser user) {
+    ReadingNotices(
+            Databases databases,
+            Organisations organisations,
+            TracingParts tracing,
+            CurrentUser user,
+            QualityNoticeRepository qualityNoticeRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.tracing = tracing;
         this.user = user;
+        this.qualityNoticeRepository = qualityNoticeRepository;
     }
 
     /** Newest first. */
@@ -53,12 +58,12 @@ public class ReadingNotices {
 
     /** The same after the first {@code offset}. */
     public List<QualityNotice> all(int offset) {
-        return databases.of(user.required().organisation(), session -> new QualityNoticeRepository(session).all(offset));
+        return databases.inTransaction(user.required().organisation(), () -> qualityNoticeRepository.all(offset));
     }
 
     public Optional<View> find(String id) {
         return databases
-                .of(user.required().organisation(), session -> rows(session, id))
+                .inTransaction(user.required().organisation(), () -> rows(id))
                 .map(rows -> new View(
                         rows.notice(),
                         rows.goods(),
@@ -69,15 +74,19 @@ public class ReadingNotices {
     /** What became of the recall of an open notice. */
     public NoticeRecall readRecall(QualityNotice notice) {
         return notice.state() == QualityNotice.State.RECALL_ASKED
-                ? databases.of(user.required().organisation(), session -> new QualityNoticeRepository(session).recall(notice))
+                ? databases.inTransaction(user.required().organisation(), () -> qualityNoticeRepository.recall(notice))
                 : NoticeRecall.NONE;
     }
 
-    private static Optional<Rows> rows(Session session, String id) {
-        QualityNoticeRepository register = new QualityNoticeRepository(session);
-        return register.find(id)
-                .map(notice ->
-                        new Rows(notice, register.goods(notice), register.steps(notice), register.tellings(notice)));
+    private Optional<Rows> rows(String id) {
+
+        return qualityNoticeRepository
+                .find(id)
+                .map(notice -> new Rows(
+                        notice,
+                        qualityNoticeRepository.goods(notice),
+                        qualityNoticeRepository.steps(notice),
+                        qualityNoticeRepository.tellings(notice)));
     }
 
     private Told told(NoticeDelivery telling) {
@@ -93,8 +102,6 @@ public class ReadingNotices {
 
     /** The number of those that this organisation can still handle. */
     public long readOpenCount() {
-        return databases.of(
-                user.required().organisation(),
-                Sql.of("SELECT COUNT(*) FROM quality_notice WHERE state NOT IN ('GIVEN', 'CLOSED')")::number);
+        return databases.inTransaction(user.required().organisation(), () -> qualityNoticeRepository.countOpen());
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.event.Events;
@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Keeps a manufacturer's quality notices in step with one maker's warnings. The goods of a critical one are held at once. */
 @ApplicationScoped
@@ -29,15 +28,25 @@ class ReceivingWarnings {
     private final ReadModelQueries readModelQueries;
     private final HoldingParts holding;
     private final Events events;
+    private final ProductRepository productRepository;
+    private final QualityNoticeRepository qualityNoticeRepository;
 
     @Inject
     ReceivingWarnings(
-            UnitOfWork unitOfWork, Organisations organisations, ReadModelQueries readModelQueries, HoldingParts holding, Events events) {
+            UnitOfWork unitOfWork,
+            Organisations organisations,
+            ReadModelQueries readModelQueries,
+            HoldingParts holding,
+            Events events,
+            ProductRepository productRepository,
+            QualityNoticeRepository qualityNoticeRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.holding = holding;
         this.events = events;
+        this.productRepository = productRepository;
+        this.qualityNoticeRepository = qualityNoticeRepository;
     }
 
     /** @param warnings all that stand about the maker's goods from this supplier, with the manufacturer's own items */
@@ -48,12 +57,12 @@ class ReceivingWarnings {
         Map<String, Warning> byCause =
                 warnings.stream().collect(Collectors.toMap(one -> Secrets.sha256(source + one.cause()), one -> one));
         Pieces warned = Warning.itemsOf(warnings);
-        unitOfWork.inDatabaseOf(supplier.tenant(), session -> {
+        unitOfWork.inDatabaseOf(supplier.tenant(), () -> {
             Map<String, Pieces> known = new HashMap<>();
-            for (QualityNotice notice : new QualityNoticeRepository(session).passedOnBy(source)) {
+            for (QualityNotice notice : qualityNoticeRepository.passedOnBy(source)) {
                 known.merge(
                         notice.cause(),
-                        update(session, notice, Optional.ofNullable(byCause.get(notice.cause())), warned),
+                        update(notice, Optional.ofNullable(byCause.get(notice.cause())), warned),
                         Pieces::or);
             }
             // further items get a notice of their own, because the first may be closed by now
@@ -61,69 +70,62 @@ class ReceivingWarnings {
                 Pieces further = warning.items().without(known.getOrDefault(cause, Pieces.NONE));
                 if (!further.isEmpty()) {
                     QualityNotice notice = new QualityNotice(
-                            unitOfWork.newId(), partNames(session, further), "", warning.fault(), "", unitOfWork.now());
-                    add(session, notice.passedOn(supplier.id(), source, cause), further);
-                    events.publish(
-                            session,
-                            new NoticeReceived(
-                                    notice.id(),
-                                    supplierName,
-                                    notice.about(),
-                                    notice.finding().severity()));
+                            unitOfWork.newId(), partNames(further), "", warning.fault(), "", unitOfWork.now());
+                    add(notice.passedOn(supplier.id(), source, cause), further);
+                    events.publish(new NoticeReceived(
+                            notice.id(),
+                            supplierName,
+                            notice.about(),
+                            notice.finding().severity()));
                 }
             });
             return true;
         });
     }
 
-    private void add(Session session, QualityNotice notice, Pieces items) {
-        session.persist(notice);
-        new QualityNoticeRepository(session).replaceItems(notice, items);
+    private void add(QualityNotice notice, Pieces items) {
+        qualityNoticeRepository.insert(notice);
+        qualityNoticeRepository.replaceItems(notice, items);
         if (notice.finding().severity() == Severity.CRITICAL) {
-            holding.holdFor(session, notice.id(), items, StandardWords.CRITICAL_FAULT.stored());
+            holding.holdFor(notice.id(), items, StandardWords.CRITICAL_FAULT.stored());
             notice.held(unitOfWork.now());
         }
     }
 
     /** Returns the items for which the notice still stands. */
-    private Pieces update(Session session, QualityNotice notice, Optional<Warning> warning, Pieces warned) {
-        Pieces before = new QualityNoticeRepository(session).pieces(notice);
+    private Pieces update(QualityNotice notice, Optional<Warning> warning, Pieces warned) {
+        Pieces before = qualityNoticeRepository.pieces(notice);
         Pieces left = before.and(warning.map(Warning::items).orElse(Pieces.NONE));
         if (left.count() < before.count()) {
-            holding.narrow(session, notice.id(), left, StandardWords.CRITICAL_FAULT.stored());
+            holding.narrow(notice.id(), left, StandardWords.CRITICAL_FAULT.stored());
             if (left.isEmpty()) {
                 notice.end(unitOfWork.now());
             } else {
-                new QualityNoticeRepository(session).replaceItems(notice, left);
+                qualityNoticeRepository.replaceItems(notice, left);
             }
-            publish(
-                    session,
-                    notice,
-                    before.and(warned).isEmpty() ? NoticeChanged.Change.ENDED : NoticeChanged.Change.NARROWED);
+            publish(notice, before.and(warned).isEmpty() ? NoticeChanged.Change.ENDED : NoticeChanged.Change.NARROWED);
         }
         warning.map(Warning::fault)
                 .filter(fault -> !left.isEmpty() && !fault.equals(notice.finding()))
                 .ifPresent(fault -> {
                     notice.reword(fault);
-                    publish(session, notice, NoticeChanged.Change.REWORDED);
+                    publish(notice, NoticeChanged.Change.REWORDED);
                 });
         return left;
     }
 
-    private void publish(Session session, QualityNotice notice, NoticeChanged.Change change) {
-        events.publish(session, new NoticeChanged(unitOfWork.newId(), notice.id(), notice.about(), change));
+    private void publish(QualityNotice notice, NoticeChanged.Change change) {
+        events.publish(new NoticeChanged(unitOfWork.newId(), notice.id(), notice.about(), change));
     }
 
-    private String partNames(Session session, Pieces items) {
+    private String partNames(Pieces items) {
         String names = String.join(
                 ", ",
-                Catalogue.names(
-                        session,
-                        items.refs().stream()
-                                .flatMap(ref -> readModelQueries.batch(session, ref).stream())
-                                .map(CertifiedBatch::productId)
-                                .distinct()
-                                .toList()));
+                productRepository.names(items.refs().stream()
+                        .flatMap(ref -> readModelQueries.batch(ref).stream())
+                        .map(CertifiedBatch::productId)
+                        .distinct()
+                        .toList()));
         return names.substring(0, Math.min(names.length(), GivingNotices.ABOUT_CHARACTERS_MAX));
     }
 }

@@ -19,19 +19,26 @@ public class TellingCustomers {
     private final UnitOfWork unitOfWork;
     private final Events events;
     private final SecurityLog log;
+    private final SupplyLinkQueries supplyLinkQueries;
+    private final QualityNoticeRepository qualityNoticeRepository;
 
     @Inject
-    TellingCustomers(UnitOfWork unitOfWork, Events events, SecurityLog log) {
+    TellingCustomers(
+            UnitOfWork unitOfWork,
+            Events events,
+            SecurityLog log,
+            SupplyLinkQueries supplyLinkQueries,
+            QualityNoticeRepository qualityNoticeRepository) {
         this.unitOfWork = unitOfWork;
         this.events = events;
         this.log = log;
+        this.supplyLinkQueries = supplyLinkQueries;
+        this.qualityNoticeRepository = qualityNoticeRepository;
     }
 
     /** Whether any goods of the signed-in brand went to a manufacturer under their own codes. */
     public boolean hasCustomers() {
-        return !unitOfWork
-                .inOwnDatabase(session -> new SupplyLinkQueries(session).parties())
-                .isEmpty();
+        return !unitOfWork.inTransaction(() -> supplyLinkQueries.parties()).isEmpty();
     }
 
     public HandlingNotices.Outcome warn(String id, String words) {
@@ -45,17 +52,15 @@ public class TellingCustomers {
     }
 
     private HandlingNotices.Outcome tell(String id, String words, Predicate<QualityNotice> allowed, String otherwise) {
-        HandlingNotices.Outcome outcome = unitOfWork.inOwnDatabase(session -> new QualityNoticeRepository(session)
+        HandlingNotices.Outcome outcome = unitOfWork.inTransaction(() -> qualityNoticeRepository
                 .handled(id)
                 .<HandlingNotices.Outcome>map(notice -> {
                     if (!allowed.test(notice)) {
                         return new HandlingNotices.NotDone(otherwise);
                     }
                     notice.tellCustomers(words);
-                    events.publish(
-                            session,
-                            new NoticeChanged(
-                                    unitOfWork.newId(), id, notice.about(), NoticeChanged.Change.CUSTOMERS_TOLD));
+                    events.publish(new NoticeChanged(
+                            unitOfWork.newId(), id, notice.about(), NoticeChanged.Change.CUSTOMERS_TOLD));
                     return new HandlingNotices.Done(notice.state(), List.of());
                 })
                 .orElseGet(HandlingNotices.Unknown::new));

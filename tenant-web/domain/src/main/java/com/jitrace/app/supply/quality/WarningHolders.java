@@ -31,6 +31,7 @@ class WarningHolders implements Subscriber {
     private final WhereUsed whereUsed;
     private final Notifying notifying;
     private final FindingWarnings finding;
+    private final QualityNoticeRepository qualityNoticeRepository;
 
     @Inject
     WarningHolders(
@@ -38,12 +39,14 @@ class WarningHolders implements Subscriber {
             Organisations organisations,
             WhereUsed whereUsed,
             Notifying notifying,
-            FindingWarnings finding) {
+            FindingWarnings finding,
+            QualityNoticeRepository qualityNoticeRepository) {
         this.finding = finding;
         this.databases = databases;
         this.organisations = organisations;
         this.whereUsed = whereUsed;
         this.notifying = notifying;
+        this.qualityNoticeRepository = qualityNoticeRepository;
     }
 
     @Override
@@ -92,7 +95,7 @@ class WarningHolders implements Subscriber {
 
     private void warnOfNotice(OrganisationId brand, String id, StoredEvent event) {
         databases
-                .of(brand, session -> new QualityNoticeRepository(session).find(id))
+                .inTransaction(brand, () -> qualityNoticeRepository.find(id))
                 .filter(notice -> notice.isOpen()
                         && (notice.warnsCustomers() || !notice.fromParty().isEmpty()))
                 .ifPresent(notice -> warn(

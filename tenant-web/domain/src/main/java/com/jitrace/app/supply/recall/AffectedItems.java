@@ -1,7 +1,6 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Finds the items of a brand that a recall covers, in the brand's own read model. */
 final class AffectedItems {
@@ -26,11 +24,14 @@ final class AffectedItems {
     private record Span(String ref, int first, int last) {}
 
     private final ReadModelQueries readModelQueries;
-    private final Session session;
 
-    AffectedItems(ReadModelQueries readModelQueries, Session session) {
+    private final RecallQueries recallQueries;
+    private final UnitRepository unitRepository;
+
+    AffectedItems(RecallQueries recallQueries, UnitRepository unitRepository, ReadModelQueries readModelQueries) {
+        this.recallQueries = recallQueries;
+        this.unitRepository = unitRepository;
         this.readModelQueries = readModelQueries;
-        this.session = session;
     }
 
     /** The effect of a recall with these scopes, which do not overlap; empty without any, or when the chain lacks the goods of one. */
@@ -42,7 +43,7 @@ final class AffectedItems {
                 return Optional.empty();
             }
             for (Span span : spans.get()) {
-                for (Run run : readModelQueries.runs(session, span.ref(), span.first(), span.last())) {
+                for (Run run : readModelQueries.runs(span.ref(), span.first(), span.last())) {
                     effect = effect.and(run, span.first(), span.last());
                 }
             }
@@ -58,7 +59,7 @@ final class AffectedItems {
     Set<ItemState> states(List<Scope> scopes) {
         return scopes.stream()
                 .flatMap(scope -> spans(scope).orElse(List.of()).stream())
-                .flatMap(span -> readModelQueries.runs(session, span.ref(), span.first(), span.last()).stream())
+                .flatMap(span -> readModelQueries.runs(span.ref(), span.first(), span.last()).stream())
                 .map(Run::state)
                 .collect(Collectors.toSet());
     }
@@ -74,21 +75,24 @@ final class AffectedItems {
 
     private Optional<List<Span>> spans(Scope scope) {
         if (scope instanceof Scope.OfProduct product) {
-            return readModelQueries.product(session, product.product())
-                    .map(known -> readModelQueries.batchesOf(session, known.id()).stream()
+            return readModelQueries
+                    .product(product.product())
+                    .map(known -> readModelQueries.batchesOf(known.id()).stream()
                             .map(AffectedItems::whole)
                             .toList());
         } else if (scope instanceof Scope.OfBatch batch) {
-            return readModelQueries.batch(session, batch.batch()).map(known -> List.of(whole(known)));
+            return readModelQueries.batch(batch.batch()).map(known -> List.of(whole(known)));
         } else if (scope instanceof Scope.OfItems some) {
             return items(some.items());
         } else if (scope instanceof Scope.OfLot lot) {
-            return Optional.ofNullable(session.find(CertifiedLot.class, lot.lot()))
-                    .map(known -> spans(readModelQueries.madeIn(session, known.id())));
+            return recallQueries.findLot(lot.lot()).map(known -> spans(readModelQueries.madeIn(known.id())));
         }
         String unit = ((Scope.OfUnit) scope).unit();
-        UnitRepository units = new UnitRepository(session);
-        return units.find(unit).map(known -> spans(units.contents(known.id()))).filter(spans -> !spans.isEmpty());
+
+        return unitRepository
+                .find(unit)
+                .map(known -> spans(unitRepository.contents(known.id())))
+                .filter(spans -> !spans.isEmpty());
     }
 
     private static List<Span> spans(List<ItemRun> runs) {
@@ -104,7 +108,7 @@ final class AffectedItems {
     private Optional<List<Span>> items(List<BatchItems> items) {
         List<Span> spans = new ArrayList<>();
         for (BatchItems ofBatch : items) {
-            Optional<CertifiedBatch> batch = readModelQueries.batch(session, ofBatch.batch());
+            Optional<CertifiedBatch> batch = readModelQueries.batch(ofBatch.batch());
             for (Ranges.Range range : ofBatch.ranges().ranges()) {
                 if (batch.isEmpty() || range.last() >= batch.get().count()) {
                     return Optional.empty();

@@ -8,7 +8,6 @@ import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -41,23 +40,28 @@ public class AnsweringRecalls {
     private final RecallsInForce recalls;
     private final CurrentUser user;
     private final Clock clock;
+    private final RecallAnswerRepository recallAnswerRepository;
 
     @Inject
     AnsweringRecalls(
-            Databases databases, Organisations organisations, RecallsInForce recalls, CurrentUser user, Clock clock) {
+            Databases databases,
+            Organisations organisations,
+            RecallsInForce recalls,
+            CurrentUser user,
+            Clock clock,
+            RecallAnswerRepository recallAnswerRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.recalls = recalls;
         this.user = user;
         this.clock = clock;
+        this.recallAnswerRepository = recallAnswerRepository;
     }
 
     /** A recall in force of the signed-in brand. */
     @Allowed(Role.BRAND_ADMIN)
     public Optional<RecallProgress> progress(long recall) {
-        return databases
-                .of(user.required().organisation(), session -> recalls.read(session, id -> id == recall))
-                .stream()
+        return databases.inTransaction(user.required().organisation(), () -> recalls.read(id -> id == recall)).stream()
                 .findFirst();
     }
 
@@ -73,15 +77,9 @@ public class AnsweringRecalls {
         List<HolderQuestion> asked =
                 own.map(one -> questions(one, id -> id == recall)).orElse(List.of());
         return !asked.isEmpty()
-                && databases.of(own.orElseThrow().tenant(), session -> {
-                    Sql.of(
-                                    "REPLACE INTO recall_answer (leaf_index, party_id, answer, items, answered_at) VALUES (?, ?, ?, ?, ?)",
-                                    recall,
-                                    party,
-                                    answer.name(),
-                                    asked.getFirst().items(),
-                                    clock.millis())
-                            .execute(session);
+                && databases.inTransaction(own.orElseThrow().tenant(), () -> {
+                    recallAnswerRepository.store(
+                            recall, party, answer, asked.getFirst().items(), clock.millis());
                     return true;
                 });
     }
@@ -95,7 +93,7 @@ public class AnsweringRecalls {
         String brand =
                 organisations.find(party.tenant()).map(Organisation::name).orElse("");
         List<HolderQuestion> all = new ArrayList<>();
-        for (RecallProgress one : databases.of(party.tenant(), session -> recalls.read(session, wanted))) {
+        for (RecallProgress one : databases.inTransaction(party.tenant(), () -> recalls.read(wanted))) {
             Optional<RecallProgress.Reply> reply =
                     Optional.ofNullable(one.answers().get(party.id()));
             long items = Math.max(

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Finds the countries whose consumers a recall must reach, and their languages. */
 @ApplicationScoped
@@ -31,18 +31,29 @@ public class FindingRecallMarkets {
 
     private final UnitOfWork unitOfWork;
     private final ReadModelQueries readModelQueries;
+    private final BrandPhraseRepository brandPhraseRepository;
+    private final RecallQueries recallQueries;
+    private final UnitRepository unitRepository;
 
     @Inject
-    FindingRecallMarkets(UnitOfWork unitOfWork, ReadModelQueries readModelQueries) {
+    FindingRecallMarkets(
+            UnitOfWork unitOfWork,
+            ReadModelQueries readModelQueries,
+            BrandPhraseRepository brandPhraseRepository,
+            RecallQueries recallQueries,
+            UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.readModelQueries = readModelQueries;
+        this.brandPhraseRepository = brandPhraseRepository;
+        this.recallQueries = recallQueries;
+        this.unitRepository = unitRepository;
     }
 
     /** Where the goods were sold or are, and the territories of their partners, who may record nothing. Without scopes, those of all partners. */
     public List<RecallMarket> of(List<Scope> scopes) {
         Map<Language, List<String>> countries = new LinkedHashMap<>();
         unitOfWork
-                .inOwnDatabase(session -> countries(session, scopes))
+                .inTransaction(() -> countries(scopes))
                 .forEach(country -> MarketLanguages.of(country)
                         .forEach(language -> countries
                                 .computeIfAbsent(language, first -> new ArrayList<>())
@@ -55,21 +66,21 @@ public class FindingRecallMarkets {
     /** The tags of the languages that the notice will have, with those of the brand's stored translations. */
     public Set<String> languagesOf(RecallNotice notice) {
         return unitOfWork
-                .inOwnDatabase(session ->
-                        notice.completedFrom(BrandPhraseRepository.read(session, List.of(notice.reason(), notice.remedy()))))
+                .inTransaction(() ->
+                        notice.completedFrom(brandPhraseRepository.read(List.of(notice.reason(), notice.remedy()))))
                 .translations()
                 .keySet();
     }
 
-    private List<String> countries(Session session, List<Scope> scopes) {
-        Set<ItemState> states = new AffectedItems(readModelQueries, session).states(scopes);
+    private List<String> countries(List<Scope> scopes) {
+        Set<ItemState> states = new AffectedItems(recallQueries, unitRepository, readModelQueries).states(scopes);
         Set<String> holders = states.stream()
                 .filter(state -> state.status().equals(ItemState.RELEASED))
                 .map(state -> state.addressee().isEmpty() ? state.custodian() : state.addressee())
                 .collect(Collectors.toSet());
         return Stream.concat(
                         states.stream().map(state -> state.region().isEmpty() ? state.place() : state.region()),
-                        readModelQueries.authorisations(session).stream()
+                        readModelQueries.authorisations().stream()
                                 .filter(right -> scopes.isEmpty() || holders.contains(right.toParty()))
                                 .flatMap(right -> right.regions().stream()))
                 .map(Areas::country)

@@ -14,7 +14,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Lifts a recall after a second administrator has approved it. */
 @ApplicationScoped
@@ -37,13 +36,12 @@ public class LiftDecision implements Decidable {
     }
 
     @Override
-    public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedIn decider, ApprovalRequest request) {
         CanonicalJson content = request.content();
         List<Statement> lifts = RecallDecision.scopes(content)
                 .<Statement>map(scope -> new Lift(scope, Optional.empty(), Optional.empty()))
                 .toList();
-        long row = outbox.add(
-                session, decider.organisation(), content.text(Recalling.BRAND_PARTY), "lift", decider, lifts);
+        long row = outbox.add(decider.organisation(), content.text(Recalling.BRAND_PARTY), "lift", decider, lifts);
         return new Executed("submission:" + row);
     }
 }

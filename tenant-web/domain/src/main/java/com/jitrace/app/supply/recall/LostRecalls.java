@@ -9,7 +9,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Names recalls that only a newer chain has kept, and gives them a text. */
 @ApplicationScoped
@@ -23,18 +22,18 @@ public class LostRecalls {
         this.documentRepository = documentRepository;
     }
 
-    public String subject(Session session, Scope scope) {
-        return subjects.subject(session, scope);
+    public String subject(Scope scope) {
+        return subjects.subject(scope);
     }
 
     /** The chain has only the hash of the brand's text; if the backup lacks the text, consumers read a general one. */
-    public Recall withText(Session session, Recall lost) {
-        if (lost.doc().flatMap(hash -> documentRepository.document(session, hash)).isPresent()) {
+    public Recall withText(Recall lost) {
+        if (lost.doc().flatMap(hash -> documentRepository.document(hash)).isPresent()) {
             return lost;
         }
         RecallNotice notice =
                 general(Language.ENGLISH, Map.of(Language.CHINESE.tag(), general(Language.CHINESE, Map.of())));
-        return new Recall(lost.scope(), lost.reason(), Optional.of(documentRepository.storeDocument(session, notice.json())));
+        return new Recall(lost.scope(), lost.reason(), Optional.of(documentRepository.storeDocument(notice.json())));
     }
 
     private static RecallNotice general(Language language, Map<String, RecallNotice> translations) {

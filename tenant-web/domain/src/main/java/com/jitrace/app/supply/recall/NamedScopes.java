@@ -6,16 +6,24 @@ import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Scope;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** The scopes that one name stands for, where the chain needs several. */
-final class NamedScopes {
-    private NamedScopes() {}
+@Dependent
+class NamedScopes {
+
+    private final UnitRepository unitRepository;
+
+    @Inject
+    NamedScopes(UnitRepository unitRepository) {
+        this.unitRepository = unitRepository;
+    }
 
     /** What a recall by this name has left in force. Items are lifted with a unit only if they were recalled with the same words. */
     static List<Scope> toLift(List<Scope> named, List<RecallFlag> inForce) {
@@ -43,12 +51,12 @@ final class NamedScopes {
     }
 
     /** The unit, unless it is empty, and the items that have left it: the chain flags only what is inside. */
-    static List<Scope> ofUnit(Session session, String unit) {
-        UnitRepository packed = new UnitRepository(session);
-        Pieces inside = Pieces.of(packed.contents(unit).stream()
+    List<Scope> ofUnit(String unit) {
+
+        Pieces inside = Pieces.of(unitRepository.contents(unit).stream()
                 .map(row -> new Pieces.Stretch(row.ref(), row.run().span()))
                 .toList());
-        Pieces ever = Pieces.of(packed.packings(unit).stream()
+        Pieces ever = Pieces.of(unitRepository.packings(unit).stream()
                 .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.first(), step.last())))
                 .toList());
         Stream<Scope> itself = inside.isEmpty() ? Stream.empty() : Stream.of(new Scope.OfUnit(unit));

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Publishes a recall after a second administrator has approved it. */
 @ApplicationScoped
@@ -43,14 +42,13 @@ public class RecallDecision implements Decidable {
     }
 
     @Override
-    public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedIn decider, ApprovalRequest request) {
         CanonicalJson content = request.content();
         Optional<String> notice = Optional.of(content.text(Recalling.NOTICE));
         List<Statement> recalls = scopes(content)
                 .<Statement>map(scope -> new Recall(scope, Optional.of(REASON), notice))
                 .toList();
-        long row = outbox.add(
-                session, decider.organisation(), content.text(Recalling.BRAND_PARTY), "recall", decider, recalls);
+        long row = outbox.add(decider.organisation(), content.text(Recalling.BRAND_PARTY), "recall", decider, recalls);
         return new Executed("submission:" + row);
     }
 

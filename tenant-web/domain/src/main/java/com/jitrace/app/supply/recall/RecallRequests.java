@@ -10,7 +10,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Stores requests for recalls, and for their lifting, until a second administrator decides. */
 @ApplicationScoped
@@ -19,33 +18,39 @@ class RecallRequests {
     private final DocumentRepository documentRepository;
     private final RecallSubjects subjects;
     private final RecalledProducts products;
+    private final BrandPhraseRepository brandPhraseRepository;
 
     @Inject
-    RecallRequests(TwoPersons persons, DocumentRepository documentRepository, RecallSubjects subjects, RecalledProducts products) {
+    RecallRequests(
+            TwoPersons persons,
+            DocumentRepository documentRepository,
+            RecallSubjects subjects,
+            RecalledProducts products,
+            BrandPhraseRepository brandPhraseRepository) {
         this.products = products;
         this.persons = persons;
         this.documentRepository = documentRepository;
         this.subjects = subjects;
+        this.brandPhraseRepository = brandPhraseRepository;
     }
 
     /** Stores the notice, and returns what a request says of it. */
-    CanonicalJson words(Session session, RecallNotice typed) {
-        RecallNotice notice = typed.completedFrom(BrandPhraseRepository.read(session, List.of(typed.reason(), typed.remedy())));
+    CanonicalJson words(RecallNotice typed) {
+        RecallNotice notice = typed.completedFrom(brandPhraseRepository.read(List.of(typed.reason(), typed.remedy())));
         return CanonicalJson.EMPTY
-                .with(Recalling.NOTICE, documentRepository.storeDocument(session, notice.json()))
+                .with(Recalling.NOTICE, documentRepository.storeDocument(notice.json()))
                 .with("reason", notice.inEveryLanguage(RecallNotice::reason))
                 .with("remedy", notice.inEveryLanguage(RecallNotice::remedy));
     }
 
     /** The stored notice with this hash. */
-    Optional<RecallNotice> notice(Session session, String hash) {
-        return documentRepository.document(session, hash).map(RecallNotice::of);
+    Optional<RecallNotice> notice(String hash) {
+        return documentRepository.document(hash).map(RecallNotice::of);
     }
 
     /** Returns the id of the request. */
-    String ask(Session session, String kind, Scope scope, CanonicalJson content) {
-        return persons.ask(session, new Question(kind, subjects.subject(session, scope), content))
-                .id();
+    String ask(String kind, Scope scope, CanonicalJson content) {
+        return persons.ask(new Question(kind, subjects.subject(scope), content)).id();
     }
 
     List<Recalling.Requested> waiting() {

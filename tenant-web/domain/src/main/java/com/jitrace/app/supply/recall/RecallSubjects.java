@@ -1,11 +1,11 @@
 package com.jitrace.app.supply.recall;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
-import com.jitrace.app.sync.readmodel.CertifiedLot;
+import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Scope;
@@ -14,22 +14,31 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Names recalled goods. */
 @Dependent
 class RecallSubjects {
     private static final int SUBJECT_CHARACTERS_MAX = 100;
 
-    private final Catalogue catalogue;
     private final LotRepository lotRepository;
     private final UnitLabelRepository unitLabelRepository;
+    private final ProductRepository productRepository;
+    private final NamedScopes namedScopes;
+    private final BatchQueries batchQueries;
 
     @Inject
-    RecallSubjects(Catalogue catalogue, LotRepository lotRepository, UnitLabelRepository unitLabelRepository) {
-        this.catalogue = catalogue;
+    RecallSubjects(
+            LotRepository lotRepository,
+            UnitLabelRepository unitLabelRepository,
+            ProductRepository productRepository,
+            NamedScopes namedScopes,
+            BatchQueries batchQueries) {
+
         this.lotRepository = lotRepository;
         this.unitLabelRepository = unitLabelRepository;
+        this.productRepository = productRepository;
+        this.namedScopes = namedScopes;
+        this.batchQueries = batchQueries;
     }
 
     /** The goods of one entry's flags. An entry has several flags only when it names items. */
@@ -50,13 +59,13 @@ class RecallSubjects {
     }
 
     /** The goods in words for pages, where items are counted from 1. */
-    String subject(Session session, Scope scope) {
+    String subject(Scope scope) {
         if (scope instanceof Scope.OfProduct product) {
-            return catalogue.find(session, product.product()).map(Product::name).orElse(product.product());
+            return productRepository.find(product.product()).map(Product::name).orElse(product.product());
         } else if (scope instanceof Scope.OfLot lot) {
-            return lotRepository.label(session, lot.lot()).orElse(lot.lot());
+            return lotRepository.label(lot.lot()).orElse(lot.lot());
         } else if (scope instanceof Scope.OfUnit unit) {
-            return unitLabelRepository.sscc(session, unit.unit()).orElse(unit.unit());
+            return unitLabelRepository.sscc(unit.unit()).orElse(unit.unit());
         } else if (scope instanceof Scope.OfItems some) {
             List<String> parts = some.items().stream()
                     .map(one -> one.batch() + " "
@@ -78,21 +87,22 @@ class RecallSubjects {
     /**
      * The lots with this label, of all products or of one; otherwise the unit with this SSCC or id, and the items that were in it and have left it.
      */
-    List<Scope> named(Session session, String label, Optional<String> product) {
-        List<Scope> found = lotRepository.labelled(session, label).stream()
+    List<Scope> named(String label, Optional<String> product) {
+        List<Scope> found = lotRepository.labelled(label).stream()
                 .filter(lot -> product.map(lot.productId()::equals).orElse(true))
-                .filter(lot -> session.find(CertifiedLot.class, lot.id()) != null)
+                .filter(lot -> batchQueries.findLot(lot.id()).isPresent())
                 .<Scope>map(lot -> new Scope.OfLot(lot.id()))
                 .toList();
         return found.isEmpty()
-                ? unitLabelRepository.unit(session, label)
-                        .map(unit -> NamedScopes.ofUnit(session, unit))
+                ? unitLabelRepository
+                        .unit(label)
+                        .map(unit -> namedScopes.ofUnit(unit))
                         .orElse(List.of())
                 : found;
     }
 
     /** The GTIN of a product; empty when the brand has none with this id. */
-    Optional<String> gtin(Session session, String product) {
-        return catalogue.find(session, product).map(Product::gtin);
+    Optional<String> gtin(String product) {
+        return productRepository.find(product).map(Product::gtin);
     }
 }

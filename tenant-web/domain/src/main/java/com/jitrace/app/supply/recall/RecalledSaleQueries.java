@@ -1,13 +1,15 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.geo.TimeZones;
-import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.SaleQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -31,11 +33,28 @@ class RecalledSaleQueries {
 
     private final Session session;
     private final ReadModelQueries readModelQueries;
+    private final ProductRepository productRepository;
+    private final RecallQueries recallQueries;
+    private final OpeningRepository openingRepository;
+    private final SaleQueries saleQueries;
+    private final UnitRepository unitRepository;
 
     @Inject
-    RecalledSaleQueries(Session session, ReadModelQueries readModelQueries) {
+    RecalledSaleQueries(
+            Session session,
+            ReadModelQueries readModelQueries,
+            ProductRepository productRepository,
+            RecallQueries recallQueries,
+            OpeningRepository openingRepository,
+            SaleQueries saleQueries,
+            UnitRepository unitRepository) {
         this.session = session;
         this.readModelQueries = readModelQueries;
+        this.productRepository = productRepository;
+        this.recallQueries = recallQueries;
+        this.openingRepository = openingRepository;
+        this.saleQueries = saleQueries;
+        this.unitRepository = unitRepository;
     }
 
     /** The parties that have sold items that a recall of this block covers, also if the brand recorded it for them. */
@@ -43,7 +62,7 @@ class RecalledSaleQueries {
         List<OwnRecall> recalls = inForce()
                 .filter(recall -> recall.original().getFirst().blockTime() == blockTime)
                 .toList();
-        Set<String> sellers = new AffectedItems(readModelQueries, session)
+        Set<String> sellers = new AffectedItems(recallQueries, unitRepository, readModelQueries)
                         .states(recalls.stream()
                                 .map(recall -> RecallSubjects.scope(recall.inForce()))
                                 .toList())
@@ -65,20 +84,21 @@ class RecalledSaleQueries {
     private List<Found> find(List<OwnRecall> recalls, String party, int rowsMax) {
         List<Found> found = new ArrayList<>();
         for (OwnRecall recall : recalls) {
-            new TreeMap<>(new AffectedItems(readModelQueries, session).indices(RecallSubjects.scope(recall.inForce())))
+            new TreeMap<>(new AffectedItems(recallQueries, unitRepository, readModelQueries)
+                            .indices(RecallSubjects.scope(recall.inForce())))
                     .forEach((ref, recalled) -> find(recall.id(), ref, recalled, party, found, rowsMax));
         }
         return found;
     }
 
     private Stream<OwnRecall> inForce() {
-        return OwnRecall.all(session).stream()
+        return recallQueries.ownRecalls().stream()
                 .filter(recall -> !recall.inForce().isEmpty());
     }
 
     private BitSet soldBy(List<String> authors, String ref, BitSet recalled) {
         BitSet sold = new BitSet();
-        readModelQueries.runs(session, ref, recalled.nextSetBit(0), recalled.length() - 1).stream()
+        readModelQueries.runs(ref, recalled.nextSetBit(0), recalled.length() - 1).stream()
                 .filter(run -> run.state().status().equals(ItemState.SOLD)
                         && authors.contains(run.state().custodian()))
                 .forEach(run -> sold.set(run.first(), run.last() + 1));
@@ -89,12 +109,12 @@ class RecalledSaleQueries {
     /** An item that came back and was sold again counts by its last sale. */
     private void find(long recall, String ref, BitSet recalled, String party, List<Found> found, int rowsMax) {
         List<String> authors = List.of(
-                party, readModelQueries.batch(session, ref).map(CertifiedBatch::brand).orElse(party));
+                party, readModelQueries.batch(ref).map(CertifiedBatch::brand).orElse(party));
         BitSet open = soldBy(authors, ref, recalled);
         if (open.isEmpty() || found.size() >= rowsMax) {
             return;
         }
-        new SaleQueries(session)
+        saleQueries
                 .of(authors, ref, open.nextSetBit(0), open.length() - 1)
                 .takeWhile(sale -> !open.isEmpty() && found.size() < rowsMax)
                 .forEach(sale -> {
@@ -112,12 +132,11 @@ class RecalledSaleQueries {
 
     private List<RecalledSale> describe(List<Found> found) {
         Map<String, Opening> openings =
-                Opening.read(
-                                session,
-                                found.stream()
-                                        .map(one -> one.sale().opening())
-                                        .distinct()
-                                        .toList())
+                openingRepository
+                        .findAll(found.stream()
+                                .map(one -> one.sale().opening())
+                                .distinct()
+                                .toList())
                         .stream()
                         .collect(Collectors.toMap(Opening::commitment, opening -> opening));
         Map<String, String> products = new HashMap<>();
@@ -145,9 +164,7 @@ class RecalledSaleQueries {
     private String product(String ref) {
         return String.join(
                 "",
-                Catalogue.names(
-                        session,
-                        readModelQueries.batch(session, ref).map(CertifiedBatch::productId).stream()
-                                .toList()));
+                productRepository.names(readModelQueries.batch(ref).map(CertifiedBatch::productId).stream()
+                        .toList()));
     }
 }

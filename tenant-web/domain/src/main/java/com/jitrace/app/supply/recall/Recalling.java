@@ -7,6 +7,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import com.jitrace.chain.entry.Scope;
@@ -14,9 +15,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.hibernate.Session;
 
 /**
  * Requests recalls of a product, a batch of codes, items of a batch, a production lot, a case or a pallet, and the lifting of recalls. One
@@ -53,6 +53,8 @@ public class Recalling {
     private final ReadModelQueries readModelQueries;
     private final RecallSubjects subjects;
     private final RecallRequests requests;
+    private final RecallQueries recallQueries;
+    private final UnitRepository unitRepository;
 
     @Inject
     Recalling(
@@ -60,17 +62,22 @@ public class Recalling {
             Organisations organisations,
             ReadModelQueries readModelQueries,
             RecallSubjects subjects,
-            RecallRequests requests) {
+            RecallRequests requests,
+            RecallQueries recallQueries,
+            UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.subjects = subjects;
         this.requests = requests;
+        this.recallQueries = recallQueries;
+        this.unitRepository = unitRepository;
     }
 
     /** The effect that a recall with these scopes would have now; empty when this brand has no such goods on the chain. */
     public Optional<Effect> simulate(List<Scope> scopes) {
-        return unitOfWork.inOwnDatabase(session -> new AffectedItems(readModelQueries, session).of(scopes));
+        return unitOfWork.inTransaction(
+                () -> new AffectedItems(recallQueries, unitRepository, readModelQueries).of(scopes));
     }
 
     /**
@@ -79,49 +86,49 @@ public class Recalling {
      * @param product keeps to the lot of this product
      */
     public List<Scope> named(String lotOrUnit, Optional<String> product) {
-        return unitOfWork.inOwnDatabase(session -> subjects.named(session, lotOrUnit.trim(), product));
+        return unitOfWork.inTransaction(() -> subjects.named(lotOrUnit.trim(), product));
     }
 
     /** Of the scopes that {@link #named} gave, what has to be lifted to end their recall. */
     public List<Scope> toLift(List<Scope> named) {
-        return unitOfWork.inOwnDatabase(session -> NamedScopes.toLift(
+        return unitOfWork.inTransaction(() -> NamedScopes.toLift(
                 named,
-                OwnRecall.all(session).stream()
+                recallQueries.ownRecalls().stream()
                         .flatMap(recall -> recall.inForce().stream())
                         .toList()));
     }
 
     /** The GTIN of a product, with which its recall is confirmed; empty when this brand has no such product. */
     public Optional<String> gtin(String product) {
-        return unitOfWork.inOwnDatabase(session -> subjects.gtin(session, product));
+        return unitOfWork.inTransaction(() -> subjects.gtin(product));
     }
 
     /** Requests one recall of all these scopes; it is called after the first. */
     public Asking ask(List<Scope> scopes, RecallNotice notice) {
-        return ask("recall", scopes, session -> requests.words(session, notice));
+        return ask("recall", scopes, () -> requests.words(notice));
     }
 
     /** Requests recalls for all these scopes and runs the occasion's own writes, all in one transaction. */
     Together askTogether(List<Scope> scopes, RecallNotice notice, RecallingContents.Occasion occasion) {
         SignedIn who = unitOfWork.user();
         String party = organisations.brandParty(who.organisation());
-        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
-            Optional<String> refused = occasion.refuse(session);
+        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
+            Optional<String> refused = occasion.refuse();
             if (refused.isPresent()) {
                 return new NotAsked(refused.get());
             }
-            AffectedItems reach = new AffectedItems(readModelQueries, session);
+            AffectedItems reach = new AffectedItems(recallQueries, unitRepository, readModelQueries);
             List<Effect> effects =
                     scopes.stream().flatMap(scope -> reach.of(scope).stream()).toList();
             if (effects.size() < scopes.size()) {
                 return new NotAsked("recall.unknown-goods");
             }
-            CanonicalJson words = requests.words(session, notice);
+            CanonicalJson words = requests.words(notice);
             List<String> approvals = IntStream.range(0, scopes.size())
-                    .mapToObj(i -> requests.ask(
-                            session, "recall", scopes.get(i), content(words, party, effects.get(i), scopes.get(i))))
+                    .mapToObj(i ->
+                            requests.ask("recall", scopes.get(i), content(words, party, effects.get(i), scopes.get(i))))
                     .toList();
-            occasion.asked(session, approvals);
+            occasion.asked(approvals);
             return new AskedTogether(approvals);
         });
     }
@@ -132,25 +139,25 @@ public class Recalling {
 
     /** Requests the lifting of a recall. */
     public Asking askToLift(List<Scope> scopes) {
-        return ask("recall.lift", scopes, session -> CanonicalJson.EMPTY);
+        return ask("recall.lift", scopes, () -> CanonicalJson.EMPTY);
     }
 
-    private Asking ask(String kind, List<Scope> scopes, Function<Session, CanonicalJson> words) {
+    private Asking ask(String kind, List<Scope> scopes, Supplier<CanonicalJson> words) {
         SignedIn who = unitOfWork.user();
         String party = organisations.brandParty(who.organisation());
-        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
-            Optional<Effect> effect = new AffectedItems(readModelQueries, session).of(scopes);
+        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
+            Optional<Effect> effect = new AffectedItems(recallQueries, unitRepository, readModelQueries).of(scopes);
             if (effect.isEmpty()) {
                 return new NotAsked("recall.unknown-goods");
             }
-            CanonicalJson content = content(words.apply(session), party, effect.get(), scopes.getFirst());
+            CanonicalJson content = content(words.get(), party, effect.get(), scopes.getFirst());
             if (scopes.size() > 1) {
                 content = content.with(
                         FURTHER_SCOPES,
                         new Json.Array(
                                 scopes.stream().skip(1).<Json>map(Scope::write).toList()));
             }
-            return new Asked(requests.ask(session, kind, scopes.getFirst(), content), effect.get());
+            return new Asked(requests.ask(kind, scopes.getFirst(), content), effect.get());
         });
     }
 
@@ -179,21 +186,21 @@ public class Recalling {
 
     /** The brand's recalls, newest first. */
     public List<Published> published() {
-        return unitOfWork.inOwnDatabase(session -> OwnRecall.all(session).reversed().stream()
-                .map(recall -> published(session, recall))
+        return unitOfWork.inTransaction(() -> recallQueries.ownRecalls().reversed().stream()
+                .map(recall -> published(recall))
                 .toList());
     }
 
-    private Published published(Session session, OwnRecall recall) {
+    private Published published(OwnRecall recall) {
         List<RecallFlag> flags = recall.original();
         List<RecallFlag> inForce = recall.inForce();
         Scope scope = RecallSubjects.scope(inForce.isEmpty() ? flags : inForce);
         return new Published(
                 flags.getFirst().leafIndex(),
                 scope,
-                subjects.subject(session, scope),
-                RecalledProducts.names(session, List.of(scope)),
-                requests.notice(session, flags.getFirst().doc()),
+                subjects.subject(scope),
+                recallQueries.names(List.of(scope)),
+                requests.notice(flags.getFirst().doc()),
                 flags.getFirst().blockTime(),
                 inForce.isEmpty());
     }

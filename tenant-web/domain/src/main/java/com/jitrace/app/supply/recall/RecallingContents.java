@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.hibernate.Session;
 
 /**
  * Recalls everything of this brand that contains a faulty part, lot or batch of codes, and the parts themselves. One administrator requests it,
@@ -51,21 +50,21 @@ public class RecallingContents {
     /** The reason for a recall, such as a quality notice, with its own writes in the same transaction. */
     public interface Occasion {
         /** Called first; returns the key of a text when the recall must not be requested. */
-        Optional<String> refuse(Session session);
+        Optional<String> refuse();
 
         /** Called after the requests were written. */
-        void asked(Session session, List<String> approvals);
+        void asked(List<String> approvals);
     }
 
     /** For a recall without a stored reason. */
     private static final Occasion NONE = new Occasion() {
         @Override
-        public Optional<String> refuse(Session session) {
+        public Optional<String> refuse() {
             return Optional.empty();
         }
 
         @Override
-        public void asked(Session session, List<String> approvals) {
+        public void asked(List<String> approvals) {
             // there is nothing to write
         }
     };

@@ -2,12 +2,12 @@ package com.jitrace.app.supply.recalllist;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.goods.adoption.AdoptedSerials;
+import com.jitrace.app.goods.adoption.AdoptionQueries;
+import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecalledItemQueries;
@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
-import org.hibernate.Session;
 
 /** Finds a brand's recalled codes. Thousands of tills ask every minute, so the result is kept until the record changes. */
 @ApplicationScoped
@@ -65,23 +64,36 @@ class RecalledCodes {
     private final ReadModelQueries readModelQueries;
     private final RevealingCodes revealing;
     private final Clock clock;
+    private final AdoptionQueries adoptionQueries;
+    private final CodeBatchRepository codeBatchRepository;
+    private final RecalledItemQueries.Factory recalledItemQueriesFactory;
 
     @Inject
-    RecalledCodes(Databases databases, ReadModelQueries readModelQueries, RevealingCodes revealing, Clock clock) {
+    RecalledCodes(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            RevealingCodes revealing,
+            Clock clock,
+            AdoptionQueries adoptionQueries,
+            CodeBatchRepository codeBatchRepository,
+            RecalledItemQueries.Factory recalledItemQueriesFactory) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.revealing = revealing;
         this.clock = clock;
+        this.adoptionQueries = adoptionQueries;
+        this.codeBatchRepository = codeBatchRepository;
+        this.recalledItemQueriesFactory = recalledItemQueriesFactory;
     }
 
     Snapshot of(OrganisationId brand) {
-        Cursor now = databases.read(brand, readModelQueries::cursor);
+        Cursor now = databases.readOnly(brand, readModelQueries::cursor);
         return kept.asMap()
                 .compute(
                         brand,
                         (key, old) -> old != null && isCurrent(old, now)
                                 ? old
-                                : databases.of(brand, session -> read(session, brand, Optional.ofNullable(old))));
+                                : databases.inTransaction(brand, () -> read(brand, Optional.ofNullable(old))));
     }
 
     private boolean isCurrent(Snapshot old, Cursor now) {
@@ -90,16 +102,17 @@ class RecalledCodes {
                         && clock.millis() - old.readAt() < MOVEMENTS_SHOW_WITHIN.toMillis());
     }
 
-    private Snapshot read(Session session, OrganisationId brand, Optional<Snapshot> old) {
-        Cursor cursor = readModelQueries.cursor(session);
-        Map<String, Long> sizes = Sql.of("SELECT ref, count FROM code_batch").sums(session);
+    private Snapshot read(OrganisationId brand, Optional<Snapshot> old) {
+        Cursor cursor = readModelQueries.cursor();
+        Map<String, Long> sizes = codeBatchRepository.countsByRef();
         List<String> batches = new ArrayList<>();
         List<String> unlisted = new ArrayList<>();
         Map<String, BitSet> items = new TreeMap<>();
-        Set<String> adopted = AdoptedSerials.batches(session);
+        Set<String> adopted = adoptionQueries.batches();
         int room = FILTER_ITEMS_MAX;
-        for (Map.Entry<String, BitSet> batch :
-                new TreeMap<>(new RecalledItemQueries(readModelQueries, session).of(List.copyOf(sizes.keySet()))).entrySet()) {
+        for (Map.Entry<String, BitSet> batch : new TreeMap<>(
+                        recalledItemQueriesFactory.create(readModelQueries).of(List.copyOf(sizes.keySet())))
+                .entrySet()) {
             // a serial does not begin with its batch, so it is listed beside its code
             int count = batch.getValue().cardinality() * (adopted.contains(batch.getKey()) ? 2 : 1);
             if (!adopted.contains(batch.getKey()) && count == sizes.getOrDefault(batch.getKey(), 0L)) {
@@ -113,18 +126,18 @@ class RecalledCodes {
         }
         CodeFilter filter = old.filter(before -> before.items().equals(items))
                 .map(Snapshot::filter)
-                .orElseGet(() -> filter(session, brand, items));
+                .orElseGet(() -> filter(brand, items));
         return new Snapshot(cursor, clock.millis(), batches, unlisted, items, filter);
     }
 
-    private CodeFilter filter(Session session, OrganisationId brand, Map<String, BitSet> items) {
+    private CodeFilter filter(OrganisationId brand, Map<String, BitSet> items) {
         LongStream.Builder hashes = LongStream.builder();
         items.forEach((ref, indexes) -> {
             RevealingCodes.RevealedCodes codes =
-                    revealing.openOwn(session, brand, CodePurpose.RECALL_FILTER, ref, indexes.cardinality());
+                    revealing.openOwn(brand, CodePurpose.RECALL_FILTER, ref, indexes.cardinality());
             indexes.stream().forEach(index -> {
                 hashes.add(CodeFilter.hash(codes.code(index)));
-                codes.serial(session, index).ifPresent(serial -> hashes.add(CodeFilter.hash(serial.name())));
+                codes.serial(index).ifPresent(serial -> hashes.add(CodeFilter.hash(serial.name())));
             });
         });
         return new CodeFilter(hashes.build().toArray());

@@ -2,8 +2,8 @@ package com.jitrace.app.supply.recalllist;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.key.Keyring;
-import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -38,6 +38,7 @@ public class SigningRecallLists {
     private final RecalledCodes recalled;
     private final Keyring keyring;
     private final ProjectionProgress projection;
+    private final KeyRepository keyRepository;
 
     @Inject
     SigningRecallLists(
@@ -45,12 +46,14 @@ public class SigningRecallLists {
             Organisations organisations,
             RecalledCodes recalled,
             Keyring keyring,
-            ProjectionProgress projection) {
+            ProjectionProgress projection,
+            KeyRepository keyRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.recalled = recalled;
         this.keyring = keyring;
         this.projection = projection;
+        this.keyRepository = keyRepository;
     }
 
     public List<SignedList> all() {
@@ -83,7 +86,8 @@ public class SigningRecallLists {
                 .with("filter", codes.filter().json())
                 .toString();
         SecretKey key = SecretKey.ofSeed(unitOfWork.readDatabaseOf(
-                brand, session -> keyring.seed(session, brand, session.find(PartyKey.class, party.id()))));
+                brand,
+                () -> keyring.seed(brand, keyRepository.findPartyKey(party.id()).orElse(null))));
         return new SignedList(
                 party.id(),
                 list,

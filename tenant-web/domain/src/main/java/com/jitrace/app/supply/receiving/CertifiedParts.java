@@ -1,12 +1,11 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.PartItem;
 import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.supply.hold.PartObstacles;
-import com.jitrace.app.supply.part.Allotments;
+import com.jitrace.app.supply.part.PartDrawRepository;
 import com.jitrace.app.supply.part.RecordFactQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -14,6 +13,8 @@ import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -22,39 +23,45 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Reads what the chain, the holds and the makers' records say of parts. The number of queries grows with the batches, not with the parts. */
 final class CertifiedParts {
-    private record Making(int first, int last, String author, String act, String region, long time) {
-        /** The entry's place is that of its signer. */
-        Making by(String maker) {
-            return new Making(first, last, maker, act, "", time);
-        }
-    }
 
     private record Question(String party, String act, String product, String region, long time) {}
 
-    private final Session session;
     private final ReadModelQueries readModelQueries;
     private final SupplierAuthorisation authority;
     private final long now;
     private final BlockedParts blocked;
     private final RecordFactQueries records;
+    private final PartDrawRepository partDrawRepository;
+    private final ReceivingQueries receivingQueries;
+    private final UnitRepository unitRepository;
     private final Map<Question, Boolean> authorised = new HashMap<>();
 
-    CertifiedParts(Session session, ReadModelQueries readModelQueries, SupplierAuthorisation authority, long now) {
-        this.session = session;
+    CertifiedParts(
+            BlockedParts.Factory blockedPartsFactory,
+            PartDrawRepository partDrawRepository,
+            RecordFactQueries.Factory recordFactQueriesFactory,
+            ReceivingQueries receivingQueries,
+            UnitRepository unitRepository,
+            ReadModelQueries readModelQueries,
+            SupplierAuthorisation authority,
+            long now) {
+        this.partDrawRepository = partDrawRepository;
+        this.receivingQueries = receivingQueries;
+        this.unitRepository = unitRepository;
+
         this.readModelQueries = readModelQueries;
         this.authority = authority;
         this.now = now;
-        this.blocked = new BlockedParts(session, readModelQueries);
-        this.records = new RecordFactQueries(session);
+        this.blocked = blockedPartsFactory.create(readModelQueries);
+        this.records = recordFactQueriesFactory.create();
     }
 
     /** The parts of these runs, which ascend; none when the batch is not this organisation's. */
     List<KnownPart> of(String ref, List<Run> runs) {
-        Optional<CertifiedBatch> certified = readModelQueries.batch(session, ref);
+        Optional<CertifiedBatch> certified = readModelQueries.batch(ref);
         if (certified.isEmpty()) {
             return List.of();
         }
@@ -81,30 +88,17 @@ final class CertifiedParts {
         private final PartObstacles obstacles;
         private final boolean approved;
         private final BitSet wanted = new BitSet();
-        private final Map<Integer, Making> makings = new HashMap<>();
+        private final Map<Integer, ReceivingQueries.Making> makings = new HashMap<>();
         private final Map<Integer, RecordFactQueries.RecordFacts> recorded = new HashMap<>();
 
         Batch(String ref, String product, Run.Span span, List<Run> runs) {
             this.ref = ref;
             this.product = product;
-            this.approved = !Allotments.isFromWithdrawnSource(session, ref);
+            this.approved = !partDrawRepository.isFromWithdrawnSource(ref);
             this.obstacles = blocked.obstacles(product, ref, span, now, "");
             runs.forEach(run -> wanted.set(run.first(), run.last() + 1));
-            Sql.of(
-                            "SELECT first_index, last_index, author, act, region, block_time FROM rm_event WHERE ref = ? AND act IN ('commission', 'release')"
-                                    + " AND first_index <= ? AND last_index >= ? ORDER BY leaf_index",
-                            ref,
-                            span.last(),
-                            span.first())
-                    .list(
-                            session,
-                            row -> new Making(
-                                    row.getInt(1),
-                                    row.getInt(2),
-                                    row.getString(3),
-                                    row.getString(4),
-                                    row.getString(5),
-                                    row.getLong(6)))
+            receivingQueries
+                    .makings(ref, span.last(), span.first())
                     .forEach(made ->
                             within(made.first(), made.last()).forEach(index -> makings.putIfAbsent(index, made)));
             records.of(ref, span)
@@ -122,8 +116,9 @@ final class CertifiedParts {
 
         Stream<KnownPart> parts(Run run) {
             ItemState state = run.state();
-            List<String> units = new UnitRepository(session)
-                    .around(state.unit()).stream().map(PackedUnit::id).toList();
+            List<String> units = unitRepository.around(state.unit()).stream()
+                    .map(PackedUnit::id)
+                    .toList();
             String sender = authority.self().isOwn(state.custodian()) ? "" : state.custodian();
             return IntStream.rangeClosed(run.first(), run.last()).mapToObj(index -> {
                 Optional<RecordFactQueries.RecordFacts> record = Optional.ofNullable(recorded.get(index));
@@ -157,7 +152,7 @@ final class CertifiedParts {
         /** @param enteredFor is judged in place of the manufacturer, which has signed for it */
         private ScanFacts.Known facts(
                 int index, ItemState state, ScanFacts.Warnings warnings, Optional<String> enteredFor) {
-            Making made = Optional.ofNullable(makings.get(index))
+            ReceivingQueries.Making made = Optional.ofNullable(makings.get(index))
                     .map(signed -> enteredFor.map(signed::by).orElse(signed))
                     .orElse(null);
             return new ScanFacts.Known(
@@ -170,6 +165,42 @@ final class CertifiedParts {
                             && (state.addressee().isEmpty()
                                     || may(new Question(state.custodian(), "ship", product, "", now))),
                     warnings);
+        }
+    }
+
+    /** Holds what each {@link CertifiedParts} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final BlockedParts.Factory blockedPartsFactory;
+        private final PartDrawRepository partDrawRepository;
+        private final RecordFactQueries.Factory recordFactQueriesFactory;
+        private final ReceivingQueries receivingQueries;
+        private final UnitRepository unitRepository;
+
+        @Inject
+        Factory(
+                BlockedParts.Factory blockedPartsFactory,
+                PartDrawRepository partDrawRepository,
+                RecordFactQueries.Factory recordFactQueriesFactory,
+                ReceivingQueries receivingQueries,
+                UnitRepository unitRepository) {
+            this.blockedPartsFactory = blockedPartsFactory;
+            this.partDrawRepository = partDrawRepository;
+            this.recordFactQueriesFactory = recordFactQueriesFactory;
+            this.receivingQueries = receivingQueries;
+            this.unitRepository = unitRepository;
+        }
+
+        CertifiedParts create(ReadModelQueries readModelQueries, SupplierAuthorisation authority, long now) {
+            return new CertifiedParts(
+                    blockedPartsFactory,
+                    partDrawRepository,
+                    recordFactQueriesFactory,
+                    receivingQueries,
+                    unitRepository,
+                    readModelQueries,
+                    authority,
+                    now);
         }
     }
 }

@@ -3,7 +3,6 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
@@ -15,6 +14,8 @@ import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.gate.Expectation;
 import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.supply.gate.ReceivingGateRepository;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.Act;
@@ -22,10 +23,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hibernate.Session;
 
 /** Sends back what lies at a gate, and opens units. Each is a further decision, with the person's name. */
 @ApplicationScoped
@@ -58,15 +58,34 @@ public class ClearingGates {
     private final FactFinding finding;
     private final UnitFinding units;
     private final DecisionLog register;
+    private final GatePartRepository gatePartRepository;
+    private final ReceivingGateRepository receivingGateRepository;
+    private final PartRepository partRepository;
+    private final GateCountRepository gateCountRepository;
+    private final GateMemoryRepository gateMemoryRepository;
 
     @Inject
     ClearingGates(
-            UnitOfWork unitOfWork, ReadModelQueries readModelQueries, FactFinding finding, UnitFinding units, DecisionLog register) {
+            UnitOfWork unitOfWork,
+            ReadModelQueries readModelQueries,
+            FactFinding finding,
+            UnitFinding units,
+            DecisionLog register,
+            GatePartRepository gatePartRepository,
+            ReceivingGateRepository receivingGateRepository,
+            PartRepository partRepository,
+            GateCountRepository gateCountRepository,
+            GateMemoryRepository gateMemoryRepository) {
         this.unitOfWork = unitOfWork;
         this.readModelQueries = readModelQueries;
         this.finding = finding;
         this.units = units;
         this.register = register;
+        this.gatePartRepository = gatePartRepository;
+        this.receivingGateRepository = receivingGateRepository;
+        this.partRepository = partRepository;
+        this.gateCountRepository = gateCountRepository;
+        this.gateMemoryRepository = gateMemoryRepository;
     }
 
     /**
@@ -80,52 +99,53 @@ public class ClearingGates {
             return new NotCleared("receiving.words");
         }
         OwnParties self = finding.self(unitOfWork.user().organisation());
-        Optional<Refusal> refusal = refusal(self, Act.SHIP, session -> waiting(session, self, goods));
+        Optional<Refusal> refusal = refusal(self, Act.SHIP, () -> waiting(self, goods));
         if (refusal.isPresent()) {
             return new NotCleared(refusal.get());
         }
-        return unitOfWork.inDatabaseOf(self.organisation(), session -> {
-            DecisionLog.lock(session);
-            return waiting(session, self, goods)
-                    .map(found -> sendBack(session, self, found.arrival(), found.parts(), words))
+        return unitOfWork.inDatabaseOf(self.organisation(), () -> {
+            receivingGateRepository.lockAll();
+            return waiting(self, goods)
+                    .map(found -> sendBack(self, found.arrival(), found.parts(), words))
                     .orElse(GONE);
         });
     }
 
-    private Optional<WaitingGoods> waiting(Session session, OwnParties self, String goods) {
+    private Optional<WaitingGoods> waiting(OwnParties self, String goods) {
         Matcher name = PART.matcher(goods);
         if (name.matches()) {
-            return finding.now(session, self, name.group(1), Integer.parseInt(name.group(2)))
+            return finding.now(self, name.group(1), Integer.parseInt(name.group(2)))
                     .filter(part -> part.facts().where() != ScanFacts.Whereabouts.ARRIVING_IN_UNIT)
-                    .filter(part -> lies(part) && !isBuiltIn(session, part))
+                    .filter(part -> lies(part) && !isBuiltIn(part))
                     .map(part -> new WaitingGoods(part.item(), List.of(part.loose())));
         }
-        return units.now(session, self, goods)
+        return units.now(self, goods)
                 .filter(ClearingGates::lies)
                 .map(unit ->
                         new WaitingGoods(new PartUnit(unit.id(), unit.parts().size(), List.of()), unit.parts()));
     }
 
     /** Asks the rules for movements, before the gates are locked. */
-    private Optional<Refusal> refusal(OwnParties self, Act act, Function<Session, Optional<WaitingGoods>> find) {
+    private Optional<Refusal> refusal(OwnParties self, Act act, Supplier<Optional<WaitingGoods>> find) {
         Optional<GateMovement> movement = unitOfWork.inDatabaseOf(
                 self.organisation(),
-                session -> find.apply(session)
+                () -> find.get()
                         .map(found -> new GateMovement(
                                 act,
-                                gate(session, found.parts()).region(),
+                                gateMemoryRepository.gate(found.parts()).region(),
                                 found.arrival().goods(),
                                 found.parts())));
         return movement.flatMap(one -> finding.refusal(self.organisation(), one));
     }
 
-    private boolean isBuiltIn(Session session, KnownPart part) {
-        return !readModelQueries.state(session, part.item().ref(), part.item().index())
+    private boolean isBuiltIn(KnownPart part) {
+        return !readModelQueries
+                .state(part.item().ref(), part.item().index())
                 .status()
                 .equals(ItemState.RELEASED);
     }
 
-    private static boolean lies(KnownPart part) {
+    static boolean lies(KnownPart part) {
         return part.isArriving()
                 ? part.standing().state() != PartState.UNSEEN
                 : part.facts().where() == ScanFacts.Whereabouts.HERE
@@ -140,8 +160,7 @@ public class ClearingGates {
                         && unit.parts().stream().allMatch(part -> !part.isArriving() && lies(part));
     }
 
-    private Outcome sendBack(
-            Session session, OwnParties self, GateArrival arrival, List<KnownPart> parts, String words) {
+    private Outcome sendBack(OwnParties self, GateArrival arrival, List<KnownPart> parts, String words) {
         if (parts.getFirst().sender().isEmpty()) {
             return new NotCleared("receiving.no-sender");
         }
@@ -153,12 +172,11 @@ public class ClearingGates {
                                 .reasons()))
                 .toList();
         register.enter(
-                session,
-                gate(session, parts),
+                gateMemoryRepository.gate(parts),
                 self.brandParty(),
                 unitOfWork.user(),
                 new DecisionLog.Entry(
-                        register.later(name(session, arrival), ""),
+                        register.later(name(arrival), ""),
                         Optional.of(arrival),
                         GateDecision.because(List.of(Reason.SENT_BACK)),
                         gone,
@@ -170,21 +188,21 @@ public class ClearingGates {
     /** Opens a unit that was put aside. Its good parts come in if their sample is measured; all others stay at the gate, loose. */
     public Outcome open(String unit) {
         OwnParties self = finding.self(unitOfWork.user().organisation());
-        Optional<Refusal> refusal = refusal(self, Act.RECEIVE, session -> waiting(session, self, unit));
+        Optional<Refusal> refusal = refusal(self, Act.RECEIVE, () -> waiting(self, unit));
         if (refusal.isPresent()) {
             return new NotCleared(refusal.get());
         }
-        return unitOfWork.inDatabaseOf(self.organisation(), session -> {
-            DecisionLog.lock(session);
-            return units.now(session, self, unit)
+        return unitOfWork.inDatabaseOf(self.organisation(), () -> {
+            receivingGateRepository.lockAll();
+            return units.now(self, unit)
                     .filter(found -> found.where() == ScanFacts.Whereabouts.ARRIVING && lies(found))
-                    .map(found -> open(session, self, found))
+                    .map(found -> open(self, found))
                     .orElse(GONE);
         });
     }
 
-    private Outcome open(Session session, OwnParties self, KnownUnit unit) {
-        ReceivingGate gate = gate(session, unit.parts());
+    private Outcome open(OwnParties self, KnownUnit unit) {
+        ReceivingGate gate = gateMemoryRepository.gate(unit.parts());
         if (gate.isClosed()) {
             return new NotCleared("receiving.no-gate");
         }
@@ -193,8 +211,8 @@ public class ClearingGates {
                 || unit.parts().stream().anyMatch(part -> !part.facts().authorisedNow())) {
             return new NotCleared("receiving.open-never");
         }
-        Expectation expected = new GatePartRepository(session).expectation(gate.id());
-        GateSample sample = new GateSample(session, gate);
+        Expectation expected = gatePartRepository.expectation(gate.id());
+        GateSample sample = new GateSample(partRepository, gateCountRepository, gate);
         List<KnownPart> good = unit.good(expected);
         boolean in = !good.isEmpty() && sample.missing(good) == 0;
         if (in) {
@@ -211,12 +229,11 @@ public class ClearingGates {
                 .toList();
         PartUnit arrival = unit.arrival(expected);
         register.enter(
-                session,
                 gate,
                 self.brandParty(),
                 unitOfWork.user(),
                 new DecisionLog.Entry(
-                        register.later(name(session, arrival), ""),
+                        register.later(name(arrival), ""),
                         Optional.of(arrival),
                         GateDecision.because(in ? List.of() : List.of(Reason.OPENED)),
                         parts,
@@ -225,24 +242,10 @@ public class ClearingGates {
         return in ? new Cleared(good.size(), parts.size() - good.size()) : new Cleared(0, parts.size());
     }
 
-    private String name(Session session, GateArrival arrival) {
+    private String name(GateArrival arrival) {
         return switch (arrival) {
             case PartItem item -> item.ref() + "/" + item.index();
-            case PartUnit unit -> units.label(session, unit.id());
+            case PartUnit unit -> units.label(unit.id());
         };
-    }
-
-    /** The gate at which the parts lie. */
-    private static ReceivingGate gate(Session session, List<KnownPart> parts) {
-        PartItem item = parts.stream()
-                .filter(ClearingGates::lies)
-                .findFirst()
-                .orElseThrow()
-                .item();
-        return session.find(
-                ReceivingGate.class,
-                Sql.of("SELECT gate_id FROM receiving_part WHERE ref = ? AND item_index = ?", item.ref(), item.index())
-                        .texts(session)
-                        .getFirst());
     }
 }

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Collects what the chain and the organisation know of a part. */
 @ApplicationScoped
@@ -38,6 +37,9 @@ class FactFinding {
     private final KnownRights rights;
     private final MovementRules rules;
     private final Clock clock;
+    private final MakerQueries makerQueries;
+    private final CertifiedParts.Factory certifiedPartsFactory;
+    private final GateMemoryRepository gateMemoryRepository;
 
     @Inject
     FactFinding(
@@ -46,13 +48,19 @@ class FactFinding {
             KnownRights rights,
             MovementRules rules,
             Catalogue catalogue,
-            Clock clock) {
+            Clock clock,
+            MakerQueries makerQueries,
+            CertifiedParts.Factory certifiedPartsFactory,
+            GateMemoryRepository gateMemoryRepository) {
         this.catalogue = catalogue;
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.rights = rights;
         this.rules = rules;
         this.clock = clock;
+        this.makerQueries = makerQueries;
+        this.certifiedPartsFactory = certifiedPartsFactory;
+        this.gateMemoryRepository = gateMemoryRepository;
     }
 
     /** The parties of an organisation. It reads the control database, so call it outside other transactions. */
@@ -86,40 +94,40 @@ class FactFinding {
     }
 
     /** One part as it stands now; empty when the chain does not have it. */
-    Optional<KnownPart> now(Session session, OwnParties self, String ref, int index) {
-        long height = height(session);
-        return new GateMemoryRepository(session)
-                .complete(certified(session, self, ref, index), height).stream().findFirst();
+    Optional<KnownPart> now(OwnParties self, String ref, int index) {
+        long height = height();
+        return gateMemoryRepository.complete(certified(self, ref, index), height).stream()
+                .findFirst();
     }
 
     /** Height of this transaction's read model. Read it before the facts that {@link GateMemoryRepository#complete} completes. */
-    long height(Session session) {
-        return readModelQueries.cursor(session).height();
+    long height() {
+        return readModelQueries.cursor().height();
     }
 
     /** The certified facts about one part, or none. */
-    List<KnownPart> certified(Session session, OwnParties self, String ref, int index) {
-        return certified(session, self, Map.of(ref, List.of(new Run(index, index, readModelQueries.state(session, ref, index)))));
+    List<KnownPart> certified(OwnParties self, String ref, int index) {
+        return certified(self, Map.of(ref, List.of(new Run(index, index, readModelQueries.state(ref, index)))));
     }
 
     /** The same for ascending runs, by batch. */
-    List<KnownPart> certified(Session session, OwnParties self, Map<String, List<Run>> runs) {
-        CertifiedParts parts = new CertifiedParts(session, readModelQueries, authority(session, self), clock.millis());
+    List<KnownPart> certified(OwnParties self, Map<String, List<Run>> runs) {
+        CertifiedParts parts = certifiedPartsFactory.create(readModelQueries, authority(self), clock.millis());
         return runs.entrySet().stream()
                 .flatMap(batch -> parts.of(batch.getKey(), batch.getValue()).stream())
                 .toList();
     }
 
     /** Whether an authorised supplier has still to register or ship this part, or to list it again after it was sent back. */
-    boolean lacksRecord(Session session, OwnParties self, KnownPart part) {
+    boolean lacksRecord(OwnParties self, KnownPart part) {
         if (part.facts().where() != ScanFacts.Whereabouts.ELSEWHERE) {
             return false;
         }
         PartItem item = part.item();
-        ItemState state = readModelQueries.state(session, item.ref(), item.index());
-        return new MakerQueries(session)
+        ItemState state = readModelQueries.state(item.ref(), item.index());
+        return makerQueries
                 .drawerOf(item.ref())
-                .filter(maker -> authority(session, self).at(maker, "commission", item.product(), "", clock.millis()))
+                .filter(maker -> authority(self).at(maker, "commission", item.product(), "", clock.millis()))
                 .filter(maker -> state.status().equals(ItemState.ISSUED)
                         || (part.facts().authorisedThen() && isWithMaker(part, state, maker)))
                 .isPresent();
@@ -132,9 +140,9 @@ class FactFinding {
                         : state.custodian().equals(maker) && state.addressee().isEmpty());
     }
 
-    private SupplierAuthorisation authority(Session session, OwnParties self) {
+    private SupplierAuthorisation authority(OwnParties self) {
         return new SupplierAuthorisation(
-                rights.at(session, self.organisation(), readModelQueries.cursor(session))
+                rights.at(self.organisation(), readModelQueries.cursor())
                         .authorisations()
                         .all(),
                 self);

@@ -1,12 +1,24 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.hibernate.Session;
 
 /** Raises the counts of gates, in the caller's transaction. A {@link GateCount} that it has read before does not show this. */
-record GateCountRepository(Session session) {
+@Dependent
+class GateCountRepository {
+
+    private final Session session;
+
+    @Inject
+    GateCountRepository(Session session) {
+        this.session = session;
+    }
+
     void add(Map<GateCount.Id, List<KnownPart>> parts) {
         Sql.insert(
                 session,
@@ -19,5 +31,9 @@ record GateCountRepository(Session session) {
                                 one.getValue().size()))
                         .toList(),
                 " ON DUPLICATE KEY UPDATE judged = judged + VALUES(judged)");
+    }
+
+    Optional<GateCount> find(GateCount.Id id) {
+        return Optional.ofNullable(session.find(GateCount.class, id));
     }
 }

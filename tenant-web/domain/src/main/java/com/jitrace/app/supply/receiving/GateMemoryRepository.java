@@ -1,23 +1,46 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.Decision;
 import com.jitrace.app.supply.decision.Finding;
+import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.PartItem;
 import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Reads and writes where parts stand at the gates, in the caller's transaction. A caller that decides holds {@link DecisionLog#lock}. */
-record GateMemoryRepository(Session session) {
+@Dependent
+class GateMemoryRepository {
+    /**
+     * Parts that only wait for the clerk are left out. Only a rule's words are read, because those of other decisions are a clerk's. They lose the
+     * item's name in front, so that the parts of a batch stay together.
+     */
+    private static final String DECISIONS = """
+        SELECT p.name, s.ref, s.findings, s.reasons, COUNT(*), MIN(s.item_index), MAX(s.item_index), MAX(s.changed_at),
+            REGEXP_REPLACE(COALESCE(r.words, ''), '^[0-9A-Za-z/-]+: ', '') AS rule_text
+        FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN product p ON p.id = a.product_id
+        JOIN receiving_part s ON s.ref = d.ref
+        LEFT JOIN receiving_scan r ON r.id = s.scan_id AND r.reasons IN ('AGAINST_RULE', 'AGAINST_RULE ACCEPTED_OFFLINE')
+        WHERE a.party_id = ? AND s.changed_at > ?
+          AND (s.state IN ('IN', 'RETURNED')
+            OR s.state = 'ASIDE' AND (s.refused_for <> '' AND s.reasons <> '' OR s.reasons LIKE '%AGAINST_RULE%'))
+        GROUP BY p.name, s.ref, s.findings, s.reasons, rule_text, s.changed_at DIV 86400000""";
+
     private static final int ROWS_AT_ONCE = 500;
     private static final String READ = """
         SELECT p.item_index, p.sender, p.state, p.reasons, p.sample, p.findings, p.scan_id,
@@ -34,6 +57,15 @@ record GateMemoryRepository(Session session) {
 
     /** @param moving whether a gate moved the part by an entry that the facts do not include yet */
     private record Row(String sender, PartStanding standing, boolean moving) {}
+
+    private final Session session;
+    private final OrderBookingRepository orderBookingRepository;
+
+    @Inject
+    GateMemoryRepository(Session session, OrderBookingRepository orderBookingRepository) {
+        this.session = session;
+        this.orderBookingRepository = orderBookingRepository;
+    }
 
     /**
      * Adds earlier decisions to certified facts.
@@ -102,7 +134,7 @@ record GateMemoryRepository(Session session) {
         boolean moved = scan.judged().moves();
         write(parts, Sql.of("?, ?, ?, ?", scan.gateId(), scan.id(), moved ? scan.outboxId() : 0, scan.decidedAt()));
         if (scan.decision() == Decision.ACCEPT) {
-            new OrderBookingRepository(session).book(Sql.of("scan_id = ?", scan.id()));
+            orderBookingRepository.book(Sql.of("scan_id = ?", scan.id()));
         }
     }
 
@@ -125,7 +157,7 @@ record GateMemoryRepository(Session session) {
                                 + " AND h.target = p.ref AND p.item_index BETWEEN h.first_index AND h.last_index)",
                         held)
                 .execute(session);
-        new OrderBookingRepository(session).book(held);
+        orderBookingRepository.book(held);
         Sql.of("UPDATE receiving_part SET reasons = '' WHERE ? AND state = 'IN'", held)
                 .execute(session);
     }
@@ -154,5 +186,39 @@ record GateMemoryRepository(Session session) {
                         .toList()),
                 standing.sample().name(),
                 Finding.written(standing.findings()));
+    }
+
+    /** The gate at which the parts lie. */
+    ReceivingGate gate(List<KnownPart> parts) {
+        PartItem item = parts.stream()
+                .filter(ClearingGates::lies)
+                .findFirst()
+                .orElseThrow()
+                .item();
+        return session.find(
+                ReceivingGate.class,
+                Sql.of("SELECT gate_id FROM receiving_part WHERE ref = ? AND item_index = ?", item.ref(), item.index())
+                        .texts(session)
+                        .getFirst());
+    }
+
+    List<ReadingGateAnswers.GateAnswer> answersFor(
+            Party party, long now, int daysMax, String customer, Set<Reason> forTheClerk) {
+        Sql query = Sql.of(DECISIONS, party.id(), now - Duration.ofDays(daysMax).toMillis());
+        return query.list(
+                session,
+                row -> new ReadingGateAnswers.GateAnswer(
+                        customer,
+                        row.getString(1),
+                        row.getString(2),
+                        GateDecision.because(GateScan.reasons(row.getString(4))).decision(),
+                        GateScan.reasons(row.getString(4)).stream()
+                                .filter(reason -> !forTheClerk.contains(reason))
+                                .toList(),
+                        Finding.read(row.getString(3)),
+                        row.getInt(5),
+                        new Run.Span(row.getInt(6), row.getInt(7)),
+                        row.getLong(8),
+                        row.getString(9)));
     }
 }

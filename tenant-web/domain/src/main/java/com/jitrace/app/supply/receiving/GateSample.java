@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Applies a gate's sampling plan, in the caller's transaction. Only parts that pass are counted, so after a bad one the next is measured too. */
-record GateSample(Session session, ReceivingGate gate) {
+record GateSample(PartRepository partRepository, GateCountRepository gateCountRepository, ReceivingGate gate) {
     /** The specification for measuring parts of this number, if it has characteristics. */
     Optional<Specification> demanded(String product) {
-        return new PartRepository(session)
+        return partRepository
                 .specification(product)
                 .map(SpecificationVersion::specification)
                 .filter(found -> !found.characteristics().isEmpty());
@@ -30,7 +29,7 @@ record GateSample(Session session, ReceivingGate gate) {
         long missing = 0;
         for (Map.Entry<GateCount.Id, List<KnownPart>> some : byCount(parts).entrySet()) {
             if (isMeasured(some.getKey().productId())) {
-                GateCount count = session.find(GateCount.class, some.getKey());
+                GateCount count = gateCountRepository.find(some.getKey()).orElse(null);
                 long passed = some.getValue().stream()
                         .filter(part -> part.standing().sample() == PartStanding.Sample.PASSED)
                         .count();
@@ -47,7 +46,7 @@ record GateSample(Session session, ReceivingGate gate) {
     }
 
     void count(List<KnownPart> parts) {
-        new GateCountRepository(session).add(byCount(parts));
+        gateCountRepository.add(byCount(parts));
     }
 
     private Map<GateCount.Id, List<KnownPart>> byCount(List<KnownPart> parts) {

@@ -8,10 +8,10 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Ids;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.supply.hold.HoldChanged;
-import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -36,14 +36,34 @@ public class HoldingParts {
     private final Clock clock;
     private final Ids ids;
     private final Events events;
+    private final Session session;
+    private final ReceivingGateRepository receivingGateRepository;
+    private final PartHoldRepository partHoldRepository;
+    private final GateMemoryRepository gateMemoryRepository;
+    private final ReceivingQueries receivingQueries;
 
     @Inject
-    HoldingParts(Databases databases, CurrentUser user, Clock clock, Ids ids, Events events) {
+    HoldingParts(
+            Databases databases,
+            CurrentUser user,
+            Clock clock,
+            Ids ids,
+            Events events,
+            Session session,
+            ReceivingGateRepository receivingGateRepository,
+            PartHoldRepository partHoldRepository,
+            GateMemoryRepository gateMemoryRepository,
+            ReceivingQueries receivingQueries) {
         this.events = events;
         this.databases = databases;
         this.user = user;
         this.clock = clock;
         this.ids = ids;
+        this.session = session;
+        this.receivingGateRepository = receivingGateRepository;
+        this.partHoldRepository = partHoldRepository;
+        this.gateMemoryRepository = gateMemoryRepository;
+        this.receivingQueries = receivingQueries;
     }
 
     /** Holds parts back and returns the hold's id; empty when the target or the reason is invalid. */
@@ -56,43 +76,42 @@ public class HoldingParts {
                 && target.first() >= 0
                 && target.last() >= target.first();
         return (lot || items) && !reason.isBlank() && reason.length() <= REASON_CHARACTERS_MAX
-                ? Optional.of(databases.of(
+                ? Optional.of(databases.inTransaction(
                         who.organisation(),
-                        session -> hold(session, who, List.of(target), reason).getFirst()))
+                        () -> hold(who, List.of(target), reason).getFirst()))
                 : Optional.empty();
     }
 
     /** The same in the caller's transaction; the caller has checked the target and the reason. */
-    public List<String> hold(Session session, SignedIn who, List<PartHold.Target> targets, String reason) {
+    public List<String> hold(SignedIn who, List<PartHold.Target> targets, String reason) {
         long now = clock.millis();
         List<PartHold> holds = targets.stream()
                 .map(target -> new PartHold(ids.next(), target, reason, who, now))
                 .toList();
         holds.forEach(session::persist);
-        events.publish(session, new HoldChanged(holds.getFirst().id(), false));
+        events.publish(new HoldChanged(holds.getFirst().id(), false));
         return holds.stream().map(PartHold::id).toList();
     }
 
     /** Holds items without a person's decision, in the caller's transaction; any administrator can lift them. Returns the holds' ids. */
-    public Set<String> holdFor(Session session, String cause, Pieces items, String reason) {
+    public Set<String> holdFor(String cause, Pieces items, String reason) {
         Map<String, PartHold.Target> byId = items.stretches().stream()
                 .collect(Collectors.toMap(
                         some -> ids.next(),
                         some -> PartHold.Target.ofItems(
                                 some.ref(), some.span().first(), some.span().last())));
-        new PartHoldRepository(session).placeFor(cause, byId, reason, clock.millis());
+        partHoldRepository.placeFor(cause, byId, reason, clock.millis());
         return byId.keySet();
     }
 
     /** Lifts such holds, except for these items. What a person has lifted stays free. */
-    public void narrow(Session session, String cause, Pieces kept, String reason) {
-        DecisionLog.lock(session);
-        Pieces held = Pieces.of(new PartHoldRepository(session)
-                .liftFor(cause, clock.millis()).stream()
-                        .map(one -> new Pieces.Stretch(one.target(), new Run.Span(one.first(), one.last())))
-                        .toList());
-        holdFor(session, cause, held.and(kept), reason);
-        held.refs().forEach(ref -> new GateMemoryRepository(session).lifted(PartHold.Target.ofItems(ref, 0, Integer.MAX_VALUE)));
+    public void narrow(String cause, Pieces kept, String reason) {
+        receivingGateRepository.lockAll();
+        Pieces held = Pieces.of(partHoldRepository.liftFor(cause, clock.millis()).stream()
+                .map(one -> new Pieces.Stretch(one.target(), new Run.Span(one.first(), one.last())))
+                .toList());
+        holdFor(cause, held.and(kept), reason);
+        held.refs().forEach(ref -> gateMemoryRepository.lifted(PartHold.Target.ofItems(ref, 0, Integer.MAX_VALUE)));
     }
 
     /** Lifts a hold; false when there is no such hold in force, or when the same user placed it. */
@@ -108,17 +127,16 @@ public class HoldingParts {
             return false;
         }
         SignedIn who = user.required();
-        return databases.of(who.organisation(), session -> {
-            DecisionLog.lock(session);
-            PartHold hold =
-                    session.find(PartHold.class, Sql.ascii(id), jakarta.persistence.LockModeType.PESSIMISTIC_WRITE);
+        return databases.inTransaction(who.organisation(), () -> {
+            receivingGateRepository.lockAll();
+            PartHold hold = partHoldRepository.lock(id).orElse(null);
             if (hold == null || !hold.isInForce() || hold.placedBy().equals(who.accountId())) {
                 return false;
             }
             hold.lift(who, words, clock.millis());
-            session.flush();
-            new GateMemoryRepository(session).lifted(hold.target());
-            events.publish(session, new HoldChanged(hold.id(), true));
+            receivingQueries.flush();
+            gateMemoryRepository.lifted(hold.target());
+            events.publish(new HoldChanged(hold.id(), true));
             return true;
         });
     }
@@ -132,21 +150,13 @@ public class HoldingParts {
     /** The same after the first {@code offset}. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<PartHold> inForce(int offset) {
-        return databases.of(user.required().organisation(), session -> new PartHoldRepository(session).inForce(offset));
+        return databases.inTransaction(user.required().organisation(), () -> partHoldRepository.inForce(offset));
     }
 
     /** Every hold on this item or on its lot ("" = none), lifted or not. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<PartHold> everOn(String lot, String ref, int index) {
-        return databases.of(
-                user.required().organisation(),
-                session -> session.createQuery(
-                                "from PartHold h where h.target in (:lot, :ref) and :index between h.firstIndex and h.lastIndex order by h.placedAt",
-                                PartHold.class)
-                        .setParameter("lot", lot)
-                        .setParameter("ref", ref)
-                        .setParameter("index", index)
-                        .setMaxResults(PartHoldRepository.ROWS_MAX)
-                        .list());
+        return databases.inTransaction(
+                user.required().organisation(), () -> partHoldRepository.everOn(lot, ref, index));
     }
 }

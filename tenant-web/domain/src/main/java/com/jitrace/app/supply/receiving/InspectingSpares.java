@@ -15,7 +15,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Judges a spare part as a gate would, because a workshop can get it straight from a supplier. Nothing is measured there, so no sample is taken. */
 @ApplicationScoped
@@ -38,10 +37,9 @@ public class InspectingSpares {
         projector.follow(spare.brand());
         OwnParties brand = facts.self(spare.brand());
         return databases
-                .of(
+                .inTransaction(
                         spare.brand(),
-                        session -> facts.now(session, brand, spare.ref(), spare.index())
-                                .filter(part -> !wasLetIn(session, brand, part)))
+                        () -> facts.now(brand, spare.ref(), spare.index()).filter(part -> !wasLetIn(brand, part)))
                 .flatMap(part -> ofGate(part)
                         .or(() -> facts.refusal(
                                 spare.brand(),
@@ -49,11 +47,11 @@ public class InspectingSpares {
     }
 
     /** A gate also receives what it sends back, so a receipt counts only for a part that no gate has seen. */
-    private boolean wasLetIn(Session session, OwnParties brand, KnownPart part) {
+    private boolean wasLetIn(OwnParties brand, KnownPart part) {
         if (part.standing().state() != PartState.UNSEEN) {
             return part.standing().state() == PartState.IN;
         }
-        return readModelQueries.journey(session, part.item().ref(), part.item().index()).stream()
+        return readModelQueries.journey(part.item().ref(), part.item().index()).stream()
                 .anyMatch(step -> brand.isOwn(step.author())
                         && (step.act().equals("receive")
                                 || (!part.entered()

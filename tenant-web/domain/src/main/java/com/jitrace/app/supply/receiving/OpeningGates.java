@@ -11,12 +11,12 @@ import com.jitrace.app.supply.gate.GatePart;
 import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Opens and closes receiving gates. While a gate is open for a part number, parts of that number can be received only at gates. */
 @ApplicationScoped
@@ -44,12 +44,24 @@ public class OpeningGates {
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
     private final ReadModelQueries readModelQueries;
+    private final GatePartRepository gatePartRepository;
+    private final ReceivingGateRepository receivingGateRepository;
+    private final ReceivingQueries receivingQueries;
 
     @Inject
-    OpeningGates(UnitOfWork unitOfWork, SecurityLog log, ReadModelQueries readModelQueries) {
+    OpeningGates(
+            UnitOfWork unitOfWork,
+            SecurityLog log,
+            ReadModelQueries readModelQueries,
+            GatePartRepository gatePartRepository,
+            ReceivingGateRepository receivingGateRepository,
+            ReceivingQueries receivingQueries) {
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.readModelQueries = readModelQueries;
+        this.gatePartRepository = gatePartRepository;
+        this.receivingGateRepository = receivingGateRepository;
+        this.receivingQueries = receivingQueries;
     }
 
     @Allowed(Role.BRAND_ADMIN)
@@ -66,22 +78,22 @@ public class OpeningGates {
         if (wish.products().isEmpty() || wish.products().size() > GateRequest.PRODUCTS_MAX) {
             return new NotOpened("receiving.gate-parts");
         }
-        Opening opening = unitOfWork.inDatabaseOf(who.organisation(), session -> open(session, who, wish));
+        Opening opening = unitOfWork.inDatabaseOf(who.organisation(), () -> open(who, wish));
         if (opening instanceof Opened) {
             log.record(who, SecurityEvent.Kind.GATE_OPENED, wish.name());
         }
         return opening;
     }
 
-    private Opening open(Session session, SignedIn who, GateRequest wish) {
+    private Opening open(SignedIn who, GateRequest wish) {
         if (wish.products().stream()
-                .anyMatch(product -> readModelQueries.product(session, product).isEmpty())) {
+                .anyMatch(product -> readModelQueries.product(product).isEmpty())) {
             return new NotOpened("receiving.gate-part-unknown");
         }
         ReceivingGate gate = new ReceivingGate(unitOfWork.newId(), wish, who.accountId(), unitOfWork.now());
-        session.persist(gate);
-        session.flush();
-        wish.products().forEach(product -> session.persist(new GatePart(gate.id(), product)));
+        receivingGateRepository.insert(gate);
+        receivingQueries.flush();
+        wish.products().forEach(product -> gatePartRepository.insert(new GatePart(gate.id(), product)));
         return new Opened(gate.id());
     }
 
@@ -91,7 +103,7 @@ public class OpeningGates {
         SignedIn who = unitOfWork.user();
         Optional<String> closed = unitOfWork.inDatabaseOf(
                 who.organisation(),
-                session -> DecisionLog.hold(session, gate).map(found -> {
+                () -> receivingQueries.lockGate(gate).map(found -> {
                     found.close(unitOfWork.now());
                     return found.name();
                 }));
@@ -102,12 +114,8 @@ public class OpeningGates {
     /** The open gates, by name. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<View> all() {
-        return unitOfWork.inOwnDatabase(session -> session
-                .createQuery("from ReceivingGate g where g.closedAt = 0 order by g.name, g.id", ReceivingGate.class)
-                .setMaxResults(ROWS_MAX)
-                .list()
-                .stream()
-                .map(gate -> new View(gate, new GatePartRepository(session).of(gate.id())))
+        return unitOfWork.inTransaction(() -> receivingGateRepository.open(ROWS_MAX).stream()
+                .map(gate -> new View(gate, gatePartRepository.of(gate.id())))
                 .toList());
     }
 }

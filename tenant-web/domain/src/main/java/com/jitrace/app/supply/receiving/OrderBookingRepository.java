@@ -1,17 +1,21 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.part.Allotments;
+import com.jitrace.app.supply.part.PartDrawRepository;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
 /** Books accepted parts on the open orders of their sender or their maker, the one that is due first before the others; in the caller's transaction. */
-public record OrderBookingRepository(Session session) {
+@Dependent
+public class OrderBookingRepository {
     /** The condition that the row {@code p} of {@code receiving_part} is a part that is in. */
     public static final Sql IS_IN = Sql.of(
             "p.state = 'IN' AND NOT EXISTS (SELECT 1 FROM outbox b WHERE b.id = p.outbox_id AND b.state = 'REFUSED')");
 
-    private static final Sql SUPPLIERS = Sql.of("sender, (?)", Allotments.drawerOf(Sql.of("receiving_part.ref")));
+    private static final Sql SUPPLIERS =
+            Sql.of("sender, (?)", PartDrawRepository.drawerOf(Sql.of("receiving_part.ref")));
 
     private static final String OPEN = """
         SELECT o.id, o.party_id, o.product_id,
@@ -21,6 +25,13 @@ public record OrderBookingRepository(Session session) {
             ORDER BY o.due_day, o.id""";
 
     private record Open(long id, String party, String product, int missing) {}
+
+    private final Session session;
+
+    @Inject
+    OrderBookingRepository(Session session) {
+        this.session = session;
+    }
 
     void book(Sql parts) {
         for (Open order : Sql.of(OPEN, IS_IN, parts, SUPPLIERS)

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -9,7 +10,6 @@ import com.jitrace.app.organisation.approval.Decidable;
 import com.jitrace.app.organisation.approval.Question;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.PartItem;
@@ -17,6 +17,7 @@ import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.Act;
@@ -29,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /**
  * Lets a part in that a gate did not accept: one user requests it with a reason, and an administrator decides who neither requested nor scanned it.
@@ -57,15 +57,34 @@ public class OverridingDecisions implements Decidable {
     private final DecisionLog register;
     private final TwoPersons persons;
     private final CurrentUser user;
+    private final ProductRepository productRepository;
+    private final GatePartRepository gatePartRepository;
+    private final ReceivingGateRepository receivingGateRepository;
+    private final DecidedScanQueries decidedScanQueries;
+    private final ReceivingQueries receivingQueries;
 
     @Inject
     OverridingDecisions(
-            Databases databases, FactFinding finding, DecisionLog register, TwoPersons persons, CurrentUser user) {
+            Databases databases,
+            FactFinding finding,
+            DecisionLog register,
+            TwoPersons persons,
+            CurrentUser user,
+            ProductRepository productRepository,
+            GatePartRepository gatePartRepository,
+            ReceivingGateRepository receivingGateRepository,
+            DecidedScanQueries decidedScanQueries,
+            ReceivingQueries receivingQueries) {
         this.databases = databases;
         this.finding = finding;
         this.register = register;
         this.persons = persons;
         this.user = user;
+        this.productRepository = productRepository;
+        this.gatePartRepository = gatePartRepository;
+        this.receivingGateRepository = receivingGateRepository;
+        this.decidedScanQueries = decidedScanQueries;
+        this.receivingQueries = receivingQueries;
     }
 
     /**
@@ -80,12 +99,12 @@ public class OverridingDecisions implements Decidable {
         }
         SignedIn who = user.required();
         OwnParties self = finding.self(who.organisation());
-        return databases.of(who.organisation(), session -> {
-            GateScan found = session.find(GateScan.class, scan);
+        return databases.inTransaction(who.organisation(), () -> {
+            GateScan found = decidedScanQueries.findGateScan(scan).orElse(null);
             if (found == null) {
                 return new NotAsked("receiving.no-scan");
             }
-            Optional<String> trouble = trouble(session, self, found);
+            Optional<String> trouble = trouble(self, found);
             if (trouble.isPresent()) {
                 return new NotAsked(trouble.get());
             }
@@ -95,10 +114,9 @@ public class OverridingDecisions implements Decidable {
                     .with("parties", List.copyOf(self.parties()))
                     .with("scan", scan)
                     .with("words", words.strip())
-                    .with(ApprovalRequest.WRONG, wrong(session, self, item));
+                    .with(ApprovalRequest.WRONG, wrong(self, item));
             String subject = item.ref() + "/" + item.index();
-            return new Asked(
-                    persons.ask(session, new Question(KIND, subject, content)).id());
+            return new Asked(persons.ask(new Question(KIND, subject, content)).id());
         });
     }
 
@@ -110,23 +128,26 @@ public class OverridingDecisions implements Decidable {
             return new NotAsked(name.matches() ? "receiving.words" : "receiving.no-scan");
         }
         OwnParties self = finding.self(user.required().organisation());
-        Optional<GateScan> judged = databases.of(self.organisation(), session -> {
-            DecisionLog.lock(session);
-            return finding.now(session, self, name.group(1), Integer.parseInt(name.group(2)))
+        Optional<GateScan> judged = databases.inTransaction(self.organisation(), () -> {
+            receivingGateRepository.lockAll();
+            return finding.now(self, name.group(1), Integer.parseInt(name.group(2)))
                     .filter(part -> part.standing().state() == PartState.ASIDE)
-                    .flatMap(part -> judge(session, self, part));
+                    .flatMap(part -> judge(self, part));
         });
         return judged.map(scan -> ask(scan.id(), words)).orElseGet(() -> new NotAsked("receiving.override-old"));
     }
 
     /** Stores the gate's decision about a part that lies there, if a second person can overrule it. */
-    private Optional<GateScan> judge(Session session, OwnParties self, KnownPart part) {
-        String gate = session.find(GateScan.class, part.standing().scan()).gateId();
-        GateDecision decision = part.decision(new GatePartRepository(session).expectation(gate));
-        return DecisionLog.hold(session, gate)
+    private Optional<GateScan> judge(OwnParties self, KnownPart part) {
+        String gate = decidedScanQueries
+                .findGateScan(part.standing().scan())
+                .orElseThrow()
+                .gateId();
+        GateDecision decision = part.decision(gatePartRepository.expectation(gate));
+        return receivingQueries
+                .lockGate(gate)
                 .filter(open -> decision.isOverridable())
                 .map(open -> register.enter(
-                        session,
                         open,
                         self.brandParty(),
                         user.required(),
@@ -145,31 +166,27 @@ public class OverridingDecisions implements Decidable {
     }
 
     /** For the second person, in no language: the part number, and each deviating value with the specified one. */
-    private String wrong(Session session, OwnParties self, PartItem item) {
-        String values =
-                finding.now(session, self, item.ref(), item.index()).orElseThrow().standing().findings().stream()
-                        .map(Finding::deviation)
-                        .map(one ->
-                                one.name() + " " + (one.found().isEmpty() ? "–" : Characteristic.asDrawn(one.found()))
-                                        + " (" + Characteristic.asDrawn(one.expected()) + ")")
-                        .distinct()
-                        .limit(FINDINGS_SHOWN_MAX)
-                        .collect(Collectors.joining("; "));
-        String name = String.join(
-                "",
-                Sql.of("SELECT name FROM product WHERE id = ?", item.product()).texts(session));
+    private String wrong(OwnParties self, PartItem item) {
+        String values = finding.now(self, item.ref(), item.index()).orElseThrow().standing().findings().stream()
+                .map(Finding::deviation)
+                .map(one -> one.name() + " " + (one.found().isEmpty() ? "–" : Characteristic.asDrawn(one.found()))
+                        + " (" + Characteristic.asDrawn(one.expected()) + ")")
+                .distinct()
+                .limit(FINDINGS_SHOWN_MAX)
+                .collect(Collectors.joining("; "));
+        String name = String.join("", productRepository.nameOf(item.product()));
         return values.isEmpty() ? name : name + ", " + values;
     }
 
     /** Key of a text that says why this decision cannot be overruled now; empty when it can. */
-    private Optional<String> trouble(Session session, OwnParties self, GateScan scan) {
+    private Optional<String> trouble(OwnParties self, GateScan scan) {
         if (scan.item().isEmpty() || !scan.judged().isOverridable()) {
             return Optional.of("receiving.override-never");
         }
         PartItem item = scan.item().get();
-        KnownPart part = finding.now(session, self, item.ref(), item.index()).orElseThrow();
+        KnownPart part = finding.now(self, item.ref(), item.index()).orElseThrow();
         List<Reason> now =
-                part.decision(new GatePartRepository(session).expectation(scan.gateId())).reasons();
+                part.decision(gatePartRepository.expectation(scan.gateId())).reasons();
         if (part.standing().state() != PartState.ASIDE) {
             return Optional.of("receiving.override-old");
         }
@@ -200,38 +217,39 @@ public class OverridingDecisions implements Decidable {
     @Override
     public Optional<Hindered> check(SignedIn decider, ApprovalRequest request) {
         OwnParties self = finding.self(decider.organisation());
-        Optional<GateMovement> receipt = databases.of(self.organisation(), session -> {
-            GateScan scan = session.find(GateScan.class, request.content().text("scan"));
+        Optional<GateMovement> receipt = databases.inTransaction(self.organisation(), () -> {
+            GateScan scan = decidedScanQueries
+                    .findGateScan(request.content().text("scan"))
+                    .orElseThrow();
             PartItem item = scan.item().orElseThrow();
-            List<KnownPart> part = finding.certified(session, self, item.ref(), item.index());
-            return GateMovement.at(session, scan.gateId(), Act.RECEIVE, item.goods(), part);
+            List<KnownPart> part = finding.certified(self, item.ref(), item.index());
+            return receivingQueries.movementAt(scan.gateId(), Act.RECEIVE, item.goods(), part);
         });
         return receipt.flatMap(one -> finding.refusal(self.organisation(), one))
                 .map(refusal -> new Hindered(refusal.code(), refusal.textArguments()));
     }
 
     @Override
-    public Execution execute(Session session, SignedIn decider, ApprovalRequest request) {
+    public Execution execute(SignedIn decider, ApprovalRequest request) {
         CanonicalJson content = request.content();
         OwnParties self = new OwnParties(
                 decider.organisation(), content.text("brandParty"), new HashSet<>(content.texts("parties")));
-        DecisionLog.lock(session);
-        GateScan scan = session.find(GateScan.class, content.text("scan"));
-        Optional<ReceivingGate> gate = DecisionLog.hold(session, scan.gateId());
+        receivingGateRepository.lockAll();
+        GateScan scan = decidedScanQueries.findGateScan(content.text("scan")).orElseThrow();
+        Optional<ReceivingGate> gate = receivingQueries.lockGate(scan.gateId());
         if (gate.isEmpty()) {
             return new Hindered("receiving.no-gate", "");
         }
         if (scan.decidedBy().equals(decider.accountId())) {
             return new Hindered("receiving.override-own", "");
         }
-        Optional<String> trouble = trouble(session, self, scan);
+        Optional<String> trouble = trouble(self, scan);
         if (trouble.isPresent()) {
             return new Hindered(trouble.get(), "");
         }
         PartItem item = scan.item().orElseThrow();
-        KnownPart part = finding.now(session, self, item.ref(), item.index()).orElseThrow();
+        KnownPart part = finding.now(self, item.ref(), item.index()).orElseThrow();
         GateScan entered = register.enter(
-                session,
                 gate.get(),
                 self.brandParty(),
                 decider,

@@ -11,13 +11,13 @@ import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Puts an accepted part or unit aside later. The first decision stays; a further decision and holds on the parts are added. */
 @ApplicationScoped
@@ -38,15 +38,34 @@ public class Quarantining {
     private final FactFinding finding;
     private final DecisionLog register;
     private final HoldingParts holding;
+    private final ReceivingGateRepository receivingGateRepository;
+    private final DecidedScanQueries decidedScanQueries;
+    private final OrderBookingRepository orderBookingRepository;
+    private final ReceivingQueries receivingQueries;
+    private final UnitRepository unitRepository;
 
     @Inject
     Quarantining(
-            UnitOfWork unitOfWork, UnitFinding units, FactFinding finding, DecisionLog register, HoldingParts holding) {
+            UnitOfWork unitOfWork,
+            UnitFinding units,
+            FactFinding finding,
+            DecisionLog register,
+            HoldingParts holding,
+            ReceivingGateRepository receivingGateRepository,
+            DecidedScanQueries decidedScanQueries,
+            OrderBookingRepository orderBookingRepository,
+            ReceivingQueries receivingQueries,
+            UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.units = units;
         this.finding = finding;
         this.register = register;
         this.holding = holding;
+        this.receivingGateRepository = receivingGateRepository;
+        this.decidedScanQueries = decidedScanQueries;
+        this.orderBookingRepository = orderBookingRepository;
+        this.receivingQueries = receivingQueries;
+        this.unitRepository = unitRepository;
     }
 
     /**
@@ -61,39 +80,38 @@ public class Quarantining {
         }
         SignedIn who = unitOfWork.user();
         OwnParties self = finding.self(who.organisation());
-        return unitOfWork.inDatabaseOf(who.organisation(), session -> {
-            DecisionLog.lock(session);
-            Optional<GateScan> found = Optional.ofNullable(session.find(GateScan.class, scan));
-            Optional<ReceivingGate> gate = found.flatMap(one -> DecisionLog.hold(session, one.gateId()));
+        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
+            receivingGateRepository.lockAll();
+            Optional<GateScan> found = decidedScanQueries.findGateScan(scan);
+            Optional<ReceivingGate> gate = found.flatMap(one -> receivingQueries.lockGate(one.gateId()));
             if (found.isEmpty() || gate.isEmpty()) {
                 return new NotDone("receiving.no-scan");
             }
             return found.get().decision() == Decision.ACCEPT
-                    ? putAside(session, self, gate.get(), found.get(), words.strip())
+                    ? putAside(self, gate.get(), found.get(), words.strip())
                     : new NotDone("receiving.not-accepted");
         });
     }
 
-    private Aside putAside(Session session, OwnParties self, ReceivingGate gate, GateScan scan, String words) {
+    private Aside putAside(OwnParties self, ReceivingGate gate, GateScan scan, String words) {
         SignedIn who = unitOfWork.user();
-        List<PartHold.Target> targets = targets(session, scan);
+        List<PartHold.Target> targets = targets(scan);
         if (targets.isEmpty()) {
             return new NotDone("receiving.unpacked");
         }
-        holding.hold(session, who, targets, words);
+        holding.hold(who, targets, words);
         List<KnownPart> parts = scan
                 .item()
-                .flatMap(item -> finding.now(session, self, item.ref(), item.index()))
+                .flatMap(item -> finding.now(self, item.ref(), item.index()))
                 .map(part -> List.of(part.loose()))
-                .or(() -> scan.unit()
-                        .flatMap(unit -> units.now(session, self, unit.id()))
-                        .map(KnownUnit::parts))
+                .or(() ->
+                        scan.unit().flatMap(unit -> units.now(self, unit.id())).map(KnownUnit::parts))
                 .orElse(List.of())
                 .stream()
                 .filter(part -> part.facts().where() == ScanFacts.Whereabouts.HERE)
                 .map(part -> part.becomes(PartState.ASIDE, List.of(Reason.PUT_ASIDE)))
                 .toList();
-        new OrderBookingRepository(session).reopen(parts);
+        orderBookingRepository.reopen(parts);
         DecisionLog.Entry entry = new DecisionLog.Entry(
                 register.later(scan.seen(), ""),
                 scan.item().<GateArrival>map(item -> item).or(scan::unit),
@@ -101,21 +119,18 @@ public class Quarantining {
                 parts,
                 words,
                 scan.id());
-        return new Done(register.enter(session, gate, self.brandParty(), who, entry));
+        return new Done(register.enter(gate, self.brandParty(), who, entry));
     }
 
     /** The part, or everything that is in the unit now. */
-    private static List<PartHold.Target> targets(Session session, GateScan scan) {
+    private List<PartHold.Target> targets(GateScan scan) {
         return scan.item()
                 .map(item -> List.of(PartHold.Target.ofItems(item.ref(), item.index(), item.index())))
                 .or(() -> scan.unit()
-                        .map(unit -> new UnitRepository(session)
-                                .contents(unit.id()).stream()
-                                        .map(row -> PartHold.Target.ofItems(
-                                                row.ref(),
-                                                row.run().first(),
-                                                row.run().last()))
-                                        .toList()))
+                        .map(unit -> unitRepository.contents(unit.id()).stream()
+                                .map(row -> PartHold.Target.ofItems(
+                                        row.ref(), row.run().first(), row.run().last()))
+                                .toList()))
                 .orElse(List.of());
     }
 }

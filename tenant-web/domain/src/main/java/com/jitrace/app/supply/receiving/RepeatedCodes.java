@@ -13,9 +13,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
-import org.hibernate.Session;
 
 /** Holds a part whose code comes to a gate again, because nobody knows which of the two is the copy. The second one is rejected anyway. */
 @ApplicationScoped
@@ -25,53 +23,53 @@ class RepeatedCodes {
 
     private final HoldingParts holding;
     private final Events events;
+    private final PartHoldRepository partHoldRepository;
+    private final DecidedScanQueries decidedScanQueries;
 
     @Inject
-    RepeatedCodes(HoldingParts holding, Events events) {
+    RepeatedCodes(
+            HoldingParts holding,
+            Events events,
+            PartHoldRepository partHoldRepository,
+            DecidedScanQueries decidedScanQueries) {
         this.holding = holding;
         this.events = events;
+        this.partHoldRepository = partHoldRepository;
+        this.decidedScanQueries = decidedScanQueries;
     }
 
     /** In the transaction that stores the decision. */
-    void note(Session session, ReceivingGate gate, GateScan scan, KnownPart part) {
+    void note(ReceivingGate gate, GateScan scan, KnownPart part) {
         if (!scan.reasons().contains(Reason.ALREADY_RECEIVED)) {
             return;
         }
         PartItem item = part.item();
-        List<GateScan> earlier = session.createQuery(
-                        "from GateScan s where s.ref = :ref and s.itemIndex = :item and s.id <> :id order by s.decidedAt, s.place",
-                        GateScan.class)
-                .setParameter("ref", item.ref())
-                .setParameter("item", item.index())
-                .setParameter("id", scan.id())
-                .list();
-        if (part.facts().where() == ScanFacts.Whereabouts.HERE && isSamePart(session, scan, part, earlier)) {
+        List<GateScan> earlier = decidedScanQueries.otherScansOf(item.ref(), item.index(), scan.id());
+        if (part.facts().where() == ScanFacts.Whereabouts.HERE && isSamePart(scan, part, earlier)) {
             return;
         }
         String reason = StandardWords.CAME_TWICE.stored();
-        if (new PartHoldRepository(session)
-                .on("", item.ref(), item.index(), item.index()).stream()
-                        .noneMatch(hold -> hold.reason().equals(reason))) {
-            holding.holdFor(session, scan.id(), Pieces.of(item.ref(), item.index(), item.index()), reason)
-                    .forEach(hold -> events.publish(session, new HoldChanged(hold, false)));
+        if (partHoldRepository.on("", item.ref(), item.index(), item.index()).stream()
+                .noneMatch(hold -> hold.reason().equals(reason))) {
+            holding.holdFor(scan.id(), Pieces.of(item.ref(), item.index(), item.index()), reason)
+                    .forEach(hold -> events.publish(new HoldChanged(hold, false)));
         }
         int repeats = (int) earlier.stream()
                 .filter(one -> one.reasons().contains(Reason.ALREADY_RECEIVED))
                 .count();
         events.publish(
-                session,
                 new PartCameTwice(scan.id(), item.ref(), item.index(), part.sender(), gate.region(), repeats + 1));
     }
 
     /** A part that was put aside still lies at the gate. */
-    private static boolean isSamePart(Session session, GateScan scan, KnownPart part, List<GateScan> earlier) {
+    private boolean isSamePart(GateScan scan, KnownPart part, List<GateScan> earlier) {
         Predicate<GateScan> recent = one -> scan.scannedAt() - one.scannedAt() <= SAME_PART_WITHIN.toMillis();
         boolean inARow = earlier.stream()
                 .filter(recent)
                 .anyMatch(one -> one.gateId().equals(scan.gateId()) && one.place() == scan.place() - 1);
         boolean outOfItsUnit = earlier.stream().noneMatch(one -> one.reasons().contains(Reason.ALREADY_RECEIVED))
-                && Optional.ofNullable(
-                                session.find(GateScan.class, part.standing().scan()))
+                && decidedScanQueries
+                        .findGateScan(part.standing().scan())
                         .filter(recent)
                         .flatMap(GateScan::unit)
                         .isPresent();

@@ -23,6 +23,7 @@ import com.jitrace.app.supply.gate.Expectation;
 import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.part.MakerQueries;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.specification.Measured;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.text.Language;
@@ -40,7 +41,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Decides about scanned parts and units at a receiving gate, stores each decision, and sends the receipts of accepted ones to the chain. */
 @ApplicationScoped
@@ -85,6 +85,14 @@ public class ScanningParts {
     private final FactFinding finding;
     private final DecisionLog register;
     private final RepeatedCodes repeatedCodes;
+    private final GatePartRepository gatePartRepository;
+    private final MakerQueries makerQueries;
+    private final PartRepository partRepository;
+    private final DecidedScanQueries decidedScanQueries;
+    private final GateCountRepository gateCountRepository;
+    private final GateMemoryRepository gateMemoryRepository;
+    private final ReceivingQueries receivingQueries;
+    private final WaitingScanRepository waitingScanRepository;
 
     @Inject
     ScanningParts(
@@ -93,13 +101,29 @@ public class ScanningParts {
             CodeLookup codeLookup,
             FactFinding finding,
             DecisionLog register,
-            RepeatedCodes repeatedCodes) {
+            RepeatedCodes repeatedCodes,
+            GatePartRepository gatePartRepository,
+            MakerQueries makerQueries,
+            PartRepository partRepository,
+            DecidedScanQueries decidedScanQueries,
+            GateCountRepository gateCountRepository,
+            GateMemoryRepository gateMemoryRepository,
+            ReceivingQueries receivingQueries,
+            WaitingScanRepository waitingScanRepository) {
         this.repeatedCodes = repeatedCodes;
         this.unitOfWork = unitOfWork;
         this.units = units;
         this.codeLookup = codeLookup;
         this.finding = finding;
         this.register = register;
+        this.gatePartRepository = gatePartRepository;
+        this.makerQueries = makerQueries;
+        this.partRepository = partRepository;
+        this.decidedScanQueries = decidedScanQueries;
+        this.gateCountRepository = gateCountRepository;
+        this.gateMemoryRepository = gateMemoryRepository;
+        this.receivingQueries = receivingQueries;
+        this.waitingScanRepository = waitingScanRepository;
     }
 
     /** Decides about scans one after the other; each decision is durable before the next scan. The answers have the same order. */
@@ -117,12 +141,13 @@ public class ScanningParts {
             Asked asked = new Asked(who, self, scan, clientId(scan), Optional.ofNullable(codes.get(scan.seen())));
             // the facts are read before the gate is locked, so that other scans wait only while this decision is
             // written
-            Seen seen = unitOfWork.inDatabaseOf(who.organisation(), session -> look(session, gate, asked));
+            Seen seen = unitOfWork.inDatabaseOf(who.organisation(), () -> look(gate, asked));
             Ruling ofRules = ruling(who.organisation(), seen);
             Answer answer = unitOfWork.inDatabaseOf(
                     who.organisation(),
-                    session -> DecisionLog.hold(session, gate)
-                            .map(held -> one(session, held, asked, seen, ofRules))
+                    () -> receivingQueries
+                            .lockGate(gate)
+                            .map(held -> one(held, asked, seen, ofRules))
                             .orElseGet(NoGate::new));
             answers.add(named(answer, finding.names(who.organisation(), seen.products())));
         }
@@ -155,19 +180,20 @@ public class ScanningParts {
                     ScanRequest.putAside(waiting.seen()),
                     unitOfWork.newId(),
                     Optional.ofNullable(codes.get(waiting.seen())));
-            Seen seen = unitOfWork.inDatabaseOf(organisation, session -> look(session, waiting.gateId(), asked));
+            Seen seen = unitOfWork.inDatabaseOf(organisation, () -> look(waiting.gateId(), asked));
             if (!seen.part().isEmpty() && !seen.lacksRecord()) {
                 Ruling ofRules = ruling(organisation, seen);
                 unitOfWork.inDatabaseOf(
                         organisation,
-                        session -> DecisionLog.hold(session, waiting.gateId())
-                                .filter(gate -> new GateMemoryRepository(session)
+                        () -> receivingQueries
+                                .lockGate(waiting.gateId())
+                                .filter(gate -> gateMemoryRepository
                                         .complete(seen.part(), seen.height())
                                         .getFirst()
                                         .isUndecided())
-                                .filter(gate -> new WaitingScanRepository(session).remove(waiting.seenHash()))
-                                .map(gate -> judge(session, gate, asked, seen, ofRules) instanceof Decided)
-                                .orElseGet(() -> new WaitingScanRepository(session).remove(waiting.seenHash())));
+                                .filter(gate -> waitingScanRepository.remove(waiting.seenHash()))
+                                .map(gate -> judge(gate, asked, seen, ofRules) instanceof Decided)
+                                .orElseGet(() -> waitingScanRepository.remove(waiting.seenHash())));
             }
         });
     }
@@ -198,27 +224,27 @@ public class ScanningParts {
         return scan.clientId().orElseGet(() -> unitOfWork.newId());
     }
 
-    private Seen look(Session session, String gate, Asked asked) {
-        long height = finding.height(session);
+    private Seen look(String gate, Asked asked) {
+        long height = finding.height();
         ScannedText reading = asked.code()
                 .<ScannedText>map(ScannedText.Read::new)
                 .orElseGet(() -> ScannedText.of(asked.scan().seen()));
         Optional<PartItem> item = reading.found()
-                .flatMap(code -> codeLookup.locate(session, asked.who().organisation(), code))
+                .flatMap(code -> codeLookup.locate(asked.who().organisation(), code))
                 .map(ScanningParts::item);
         // some codes look like an SSCC, so a known item comes first
         Optional<KnownUnit> unit =
-                item.isEmpty() ? units.find(session, asked.self(), asked.scan().seen()) : Optional.empty();
-        List<KnownPart> part = item.map(found -> finding.certified(session, asked.self(), found.ref(), found.index()))
+                item.isEmpty() ? units.find(asked.self(), asked.scan().seen()) : Optional.empty();
+        List<KnownPart> part = item.map(found -> finding.certified(asked.self(), found.ref(), found.index()))
                 .orElse(List.of());
-        Expectation expected = new GatePartRepository(session).expectation(gate);
+        Expectation expected = gatePartRepository.expectation(gate);
         ScanFacts otherwise = nothingKnown(reading, asked.scan().seen());
         boolean lacksRecord = part.isEmpty()
                 ? unit.isEmpty()
                         && otherwise instanceof ScanFacts.Mistyped
                         && ScannedText.mayBeMark(asked.scan().seen())
-                        && new MakerQueries(session).anyHasMarks(expected.products())
-                : finding.lacksRecord(session, asked.self(), part.getFirst());
+                        && makerQueries.anyHasMarks(expected.products())
+                : finding.lacksRecord(asked.self(), part.getFirst());
         return new Seen(
                 height,
                 otherwise,
@@ -233,35 +259,26 @@ public class ScanningParts {
                         .map(PartItem::product)
                         .distinct()
                         .toList(),
-                receipt(session, gate, part, unit),
+                receipt(gate, part, unit),
                 lacksRecord && asked.scan().seen().length() <= WaitingScanRepository.SEEN_CHARACTERS_MAX);
     }
 
-    private static Optional<GateMovement> receipt(
-            Session session, String gate, List<KnownPart> part, Optional<KnownUnit> unit) {
+    private Optional<GateMovement> receipt(String gate, List<KnownPart> part, Optional<KnownUnit> unit) {
         if (unit.isPresent()) {
-            return GateMovement.at(
-                    session,
-                    gate,
-                    Act.RECEIVE,
-                    Goods.unit(unit.get().id()),
-                    unit.get().parts());
+            return receivingQueries.movementAt(
+                    gate, Act.RECEIVE, Goods.unit(unit.get().id()), unit.get().parts());
         }
         return part.isEmpty()
                 ? Optional.empty()
-                : GateMovement.at(session, gate, Act.RECEIVE, KnownPart.goods(part), part);
+                : receivingQueries.movementAt(gate, Act.RECEIVE, KnownPart.goods(part), part);
     }
 
-    private Answer one(Session session, ReceivingGate gate, Asked asked, Seen seen, Ruling ofRules) {
-        Optional<GateScan> earlier = session.createQuery(
-                        "from GateScan s where s.gateId = :gate and s.clientId = :id", GateScan.class)
-                .setParameter("gate", gate.id())
-                .setParameter("id", asked.clientId())
-                .uniqueResultOptional();
+    private Answer one(ReceivingGate gate, Asked asked, Seen seen, Ruling ofRules) {
+        Optional<GateScan> earlier = decidedScanQueries.findByClientId(gate.id(), asked.clientId());
         if (earlier.isPresent()) {
             return new Decided(earlier.get(), List.of(), 0, true, "", List.of());
         }
-        return judge(session, gate, asked, seen, ofRules);
+        return judge(gate, asked, seen, ofRules);
     }
 
     private static PartItem item(IssuedItem found) {
@@ -277,62 +294,56 @@ public class ScanningParts {
                 : new ScanFacts.Unknown();
     }
 
-    private Answer judge(Session session, ReceivingGate gate, Asked asked, Seen seen, Ruling ofRules) {
-        GateMemoryRepository memory = new GateMemoryRepository(session);
+    private Answer judge(ReceivingGate gate, Asked asked, Seen seen, Ruling ofRules) {
+
         ScanRules rules = new ScanRules(
-                new GateSample(session, gate),
+                new GateSample(partRepository, gateCountRepository, gate),
                 seen.expected(),
                 asked.scan(),
                 !ofRules.refusals().isEmpty());
         if (seen.unit().isPresent()) {
-            KnownUnit unit = seen.unit().get().completed(memory, seen.height());
-            return store(session, gate, asked, Optional.of(unit.arrival(seen.expected())), rules.of(unit), ofRules);
+            KnownUnit unit = seen.unit().get().completed(gateMemoryRepository, seen.height());
+            return store(gate, asked, Optional.of(unit.arrival(seen.expected())), rules.of(unit), ofRules);
         }
         if (seen.part().isEmpty()) {
             GateDecision unknown = GateDecision.of(seen.otherwise(), seen.expected())
                     .after(asked.scan().offline());
-            return storeOrWait(session, gate, asked, seen, ScanRules.Ruling.only(unknown), ofRules);
+            return storeOrWait(gate, asked, seen, ScanRules.Ruling.only(unknown), ofRules);
         }
-        KnownPart part = memory.complete(seen.part(), seen.height()).getFirst();
+        KnownPart part =
+                gateMemoryRepository.complete(seen.part(), seen.height()).getFirst();
         Optional<Specification> question = rules.question(part);
         if (question.isEmpty()) {
-            Decided decided = storeOrWait(session, gate, asked, seen, rules.of(part), ofRules);
-            repeatedCodes.note(session, gate, decided.scan(), part);
+            Decided decided = storeOrWait(gate, asked, seen, rules.of(part), ofRules);
+            repeatedCodes.note(gate, decided.scan(), part);
             return decided;
         }
         if (part.unit().isEmpty()) {
-            memory.awaitMeasurement(gate, part, unitOfWork.now());
+            gateMemoryRepository.awaitMeasurement(gate, part, unitOfWork.now());
         }
         return new MeasurementsAsked(asked.clientId(), part.item(), question.get(), "");
     }
 
-    private Decided storeOrWait(
-            Session session, ReceivingGate gate, Asked asked, Seen seen, ScanRules.Ruling ruling, Ruling ofRules) {
+    private Decided storeOrWait(ReceivingGate gate, Asked asked, Seen seen, ScanRules.Ruling ruling, Ruling ofRules) {
         Optional<GateArrival> part =
                 seen.part().stream().<GateArrival>map(KnownPart::item).findFirst();
         Optional<GateDecision> waiting =
                 ruling.decision().awaitingRecord(part.isPresent()).filter(any -> seen.lacksRecord());
-        Decided decided = store(
-                session, gate, asked, part, waiting.map(ScanRules.Ruling::only).orElse(ruling), ofRules);
+        Decided decided =
+                store(gate, asked, part, waiting.map(ScanRules.Ruling::only).orElse(ruling), ofRules);
         if (waiting.isPresent()) {
-            new WaitingScanRepository(session)
-                    .add(
-                            LabelText.code(asked.scan().seen())
-                                    .map(Code::value)
-                                    .orElse(asked.scan().seen()),
-                            decided.scan(),
-                            seen.height());
+            waitingScanRepository.add(
+                    LabelText.code(asked.scan().seen())
+                            .map(Code::value)
+                            .orElse(asked.scan().seen()),
+                    decided.scan(),
+                    seen.height());
         }
         return decided;
     }
 
     private Decided store(
-            Session session,
-            ReceivingGate gate,
-            Asked asked,
-            Optional<GateArrival> arrival,
-            ScanRules.Ruling ruling,
-            Ruling ofRules) {
+            ReceivingGate gate, Asked asked, Optional<GateArrival> arrival, ScanRules.Ruling ruling, Ruling ofRules) {
         Optional<Refusal> refusal = ruling.parts().stream()
                 .flatMap(part -> part.facts().warnings().expired().stream())
                 .map(day -> new Refusal("", "assembly.expired").withArguments(day.toString()))
@@ -341,7 +352,6 @@ public class ScanningParts {
                 .filter(one -> ruling.decision().reasons().contains(Reason.AGAINST_RULE));
         String words = refusal.map(ScanningParts::words).orElse("");
         GateScan scan = register.enter(
-                session,
                 gate,
                 asked.self().brandParty(),
                 asked.who(),

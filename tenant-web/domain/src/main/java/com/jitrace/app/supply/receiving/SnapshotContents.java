@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.code.RevealingCodes;
@@ -13,6 +13,7 @@ import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.gate.Expectation;
 import com.jitrace.app.supply.gate.GatePartRepository;
 import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
@@ -26,53 +27,70 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Collects what a snapshot says: the parts and units on their way to a gate, with the present decision about each. */
 @ApplicationScoped
 class SnapshotContents {
     private final ReadModelQueries readModelQueries;
-    private final Catalogue catalogue;
+
     private final UnitLabelRepository unitLabelRepository;
     private final RevealingCodes revealing;
     private final FactFinding finding;
+    private final ProductRepository productRepository;
+    private final GatePartRepository gatePartRepository;
+    private final PartRepository partRepository;
+    private final GateCountRepository gateCountRepository;
+    private final GateMemoryRepository gateMemoryRepository;
+    private final ReceivingQueries receivingQueries;
 
     @Inject
     SnapshotContents(
-            ReadModelQueries readModelQueries, Catalogue catalogue, UnitLabelRepository unitLabelRepository, RevealingCodes revealing, FactFinding finding) {
+            ReadModelQueries readModelQueries,
+            UnitLabelRepository unitLabelRepository,
+            RevealingCodes revealing,
+            FactFinding finding,
+            ProductRepository productRepository,
+            GatePartRepository gatePartRepository,
+            PartRepository partRepository,
+            GateCountRepository gateCountRepository,
+            GateMemoryRepository gateMemoryRepository,
+            ReceivingQueries receivingQueries) {
         this.readModelQueries = readModelQueries;
-        this.catalogue = catalogue;
+
         this.unitLabelRepository = unitLabelRepository;
         this.revealing = revealing;
         this.finding = finding;
+        this.productRepository = productRepository;
+        this.gatePartRepository = gatePartRepository;
+        this.partRepository = partRepository;
+        this.gateCountRepository = gateCountRepository;
+        this.gateMemoryRepository = gateMemoryRepository;
+        this.receivingQueries = receivingQueries;
     }
 
-    CanonicalJson of(
-            Session session, OwnParties self, ReceivingGate gate, TakingSnapshots.Form form, long now, String salt) {
-        session.setDefaultReadOnly(true);
-        long height = finding.height(session);
-        Expectation expected = new GatePartRepository(session).expectation(gate.id());
+    CanonicalJson of(OwnParties self, ReceivingGate gate, TakingSnapshots.Form form, long now, String salt) {
+        receivingQueries.readOnly();
+        long height = finding.height();
+        Expectation expected = gatePartRepository.expectation(gate.id());
         Incoming incoming = incoming(
-                session,
                 self,
                 expected,
                 form == TakingSnapshots.Form.COMPACT
                         ? TakingSnapshots.COMPACT_ARRIVALS_MAX
                         : TakingSnapshots.ARRIVALS_MAX);
-        List<KnownPart> parts =
-                new GateMemoryRepository(session).complete(finding.certified(session, self, incoming.runs()), height);
-        GateSample sample = new GateSample(session, gate);
+        List<KnownPart> parts = gateMemoryRepository.complete(finding.certified(self, incoming.runs()), height);
+        GateSample sample = new GateSample(partRepository, gateCountRepository, gate);
         List<SnapshotBytes.Arrival> arrivals = new ArrayList<>();
         parts.stream().collect(Collectors.groupingBy(part -> part.item().ref())).forEach((ref, some) -> {
             String product = some.getFirst().item().product();
-            String name = catalogue.find(session, product).map(Product::name).orElse("");
+            String name = productRepository.find(product).map(Product::name).orElse("");
             // a device of the listed form has no list of what to measure afterwards
             boolean measured = form == TakingSnapshots.Form.LISTED && sample.isMeasured(product);
             RevealingCodes.RevealedCodes codes =
-                    revealing.openOwn(session, self.organisation(), CodePurpose.GATE_SNAPSHOT, ref, some.size());
+                    revealing.openOwn(self.organisation(), CodePurpose.GATE_SNAPSHOT, ref, some.size());
             for (KnownPart part : some) {
                 int index = part.item().index();
-                String printed = codes.serial(session, index)
+                String printed = codes.serial(index)
                         .map(serial -> asScanned(serial.name()))
                         .orElseGet(() -> codes.code(index).value());
                 boolean waits = measured || part.standing().state() == PartState.MEASURE;
@@ -109,7 +127,8 @@ class SnapshotContents {
                                     .flatMap(part -> part.ownReasons(expected).stream())
                                     .toList())
                             .and(sample.missing(inside) > 0 ? List.of(Reason.SAMPLE_IN_UNIT) : List.of());
-                    unitLabelRepository.sscc(sample.session(), unit)
+                    unitLabelRepository
+                            .sscc(unit)
                             .ifPresent(sscc -> units.add(new SnapshotBytes.Arrival(
                                     SnapshotBytes.codeHash(salt, asScanned(sscc)), "", decision)));
                 });
@@ -119,13 +138,14 @@ class SnapshotContents {
     private record Incoming(Map<String, List<Run>> runs, boolean all) {}
 
     /** What is on its way to the organisation; this gate's part numbers come first. */
-    private Incoming incoming(Session session, OwnParties self, Expectation expected, int partsMax) {
+    private Incoming incoming(OwnParties self, Expectation expected, int partsMax) {
         List<ItemRun> rows = new ArrayList<>(
-                readModelQueries.held(session, List.of(self.brandParty()), ReadModelQueries.Side.INCOMING, 0, partsMax + 1));
+                readModelQueries.held(List.of(self.brandParty()), ReadModelQueries.Side.INCOMING, 0, partsMax + 1));
         Set<String> here = rows.stream()
                 .map(ItemRun::ref)
                 .distinct()
-                .filter(ref -> readModelQueries.batch(session, ref)
+                .filter(ref -> readModelQueries
+                        .batch(ref)
                         .filter(batch -> expected.products().contains(batch.productId()))
                         .isPresent())
                 .collect(Collectors.toSet());

@@ -5,14 +5,13 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.supply.gate.ReceivingGateRepository;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.signing.SecretKey;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HexFormat;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /**
  * Creates signed snapshots with which a gate can work offline for a minute: the parts on their way, by the hashes of their codes, with the present
@@ -48,13 +47,20 @@ public class TakingSnapshots {
     private final FactFinding finding;
     private final Keyring keyring;
     private final SnapshotContents contents;
+    private final ReceivingGateRepository receivingGateRepository;
 
     @Inject
-    TakingSnapshots(UnitOfWork unitOfWork, FactFinding finding, Keyring keyring, SnapshotContents contents) {
+    TakingSnapshots(
+            UnitOfWork unitOfWork,
+            FactFinding finding,
+            Keyring keyring,
+            SnapshotContents contents,
+            ReceivingGateRepository receivingGateRepository) {
         this.unitOfWork = unitOfWork;
         this.finding = finding;
         this.keyring = keyring;
         this.contents = contents;
+        this.receivingGateRepository = receivingGateRepository;
     }
 
     /** A snapshot of the present state; empty when the organisation has no such open gate. */
@@ -63,12 +69,11 @@ public class TakingSnapshots {
         OwnParties self = finding.self(unitOfWork.user().organisation());
         return unitOfWork.inDatabaseOf(
                 self.organisation(),
-                session -> Optional.ofNullable(session.find(ReceivingGate.class, gate))
+                () -> receivingGateRepository
+                        .find(gate)
                         .filter(found -> !found.isClosed())
-                        .map(found -> signed(
-                                session,
-                                self,
-                                contents.of(session, self, found, form, unitOfWork.now(), unitOfWork.newId()))));
+                        .map(found ->
+                                signed(self, contents.of(self, found, form, unitOfWork.now(), unitOfWork.newId()))));
     }
 
     /** The key that signs this organisation's snapshots, 64 hex digits; "" when it is no brand. */
@@ -79,18 +84,18 @@ public class TakingSnapshots {
                 ? ""
                 : unitOfWork.inDatabaseOf(
                         self.organisation(),
-                        session -> HexFormat.of().formatHex(key(session, self).publicKey()));
+                        () -> HexFormat.of().formatHex(key(self).publicKey()));
     }
 
-    private PartyKey key(Session session, OwnParties self) {
-        return keyring.partyKey(session, self.organisation(), self.brandParty(), self.organisation());
+    private PartyKey key(OwnParties self) {
+        return keyring.partyKey(self.organisation(), self.brandParty(), self.organisation());
     }
 
-    private Snapshot signed(Session session, OwnParties self, CanonicalJson json) {
-        PartyKey key = key(session, self);
+    private Snapshot signed(OwnParties self, CanonicalJson json) {
+        PartyKey key = key(self);
 
-        byte[] signature = SecretKey.ofSeed(keyring.seed(session, self.organisation(), key))
-                .sign(SnapshotBytes.signed(json));
+        byte[] signature =
+                SecretKey.ofSeed(keyring.seed(self.organisation(), key)).sign(SnapshotBytes.signed(json));
         HexFormat hex = HexFormat.of();
         return new Snapshot(json.toString(), hex.formatHex(key.publicKey()), hex.formatHex(signature));
     }

@@ -15,26 +15,34 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Collects what is known of a unit and its contents. The number of queries grows with the number of batches, not of parts. */
 @ApplicationScoped
 class UnitFinding {
     private final UnitLabelRepository unitLabelRepository;
     private final FactFinding finding;
+    private final GateMemoryRepository gateMemoryRepository;
+    private final UnitRepository unitRepository;
 
     @Inject
-    UnitFinding(UnitLabelRepository unitLabelRepository, FactFinding finding) {
+    UnitFinding(
+            UnitLabelRepository unitLabelRepository,
+            FactFinding finding,
+            GateMemoryRepository gateMemoryRepository,
+            UnitRepository unitRepository) {
         this.unitLabelRepository = unitLabelRepository;
         this.finding = finding;
+        this.gateMemoryRepository = gateMemoryRepository;
+        this.unitRepository = unitRepository;
     }
 
     /** The unit with this label or id. Units outside this organisation's view give the same empty answer as units that do not exist. */
-    Optional<KnownUnit> find(Session session, OwnParties self, String seen) {
-        return unitLabelRepository.unit(session, ScannedText.label(seen))
-                .flatMap(id -> new UnitRepository(session).find(id))
-                .filter(unit -> UnitLabelRepository.concerns(session, unit, self.parties()))
-                .map(unit -> facts(session, self, unit));
+    Optional<KnownUnit> find(OwnParties self, String seen) {
+        return unitLabelRepository
+                .unit(ScannedText.label(seen))
+                .flatMap(id -> unitRepository.find(id))
+                .filter(unit -> unitLabelRepository.concerns(unit, self.parties()))
+                .map(unit -> facts(self, unit));
     }
 
     /** Whether the text has the form of a unit's label; the unit need not exist. */
@@ -43,23 +51,22 @@ class UnitFinding {
     }
 
     /** The SSCC of a unit, or its id when it has none. */
-    String label(Session session, String id) {
-        return unitLabelRepository.sscc(session, id).orElse(id);
+    String label(String id) {
+        return unitLabelRepository.sscc(id).orElse(id);
     }
 
     /** The unit with this id as it stands now. */
-    Optional<KnownUnit> now(Session session, OwnParties self, String id) {
-        long height = finding.height(session);
-        return find(session, self, id).map(unit -> unit.completed(new GateMemoryRepository(session), height));
+    Optional<KnownUnit> now(OwnParties self, String id) {
+        long height = finding.height();
+        return find(self, id).map(unit -> unit.completed(gateMemoryRepository, height));
     }
 
-    private KnownUnit facts(Session session, OwnParties self, PackedUnit unit) {
-        UnitRepository units = new UnitRepository(session);
-        List<PackedUnit> around = units.around(unit.id());
+    private KnownUnit facts(OwnParties self, PackedUnit unit) {
+
+        List<PackedUnit> around = unitRepository.around(unit.id());
         PackedUnit top = around.get(around.size() - 1);
-        List<ItemRun> rows = units.contents(unit.id());
+        List<ItemRun> rows = unitRepository.contents(unit.id());
         List<KnownPart> parts = finding.certified(
-                session,
                 self,
                 rows.stream()
                         .collect(Collectors.groupingBy(

@@ -112,15 +112,22 @@ public class WaitingPartQueries {
     private final RevealingCodes revealing;
     private final UnitLabelRepository unitLabelRepository;
     private final CurrentUser user;
+    private final Session session;
 
     @Inject
     WaitingPartQueries(
-            Databases databases, FactFinding finding, RevealingCodes revealing, UnitLabelRepository unitLabelRepository, CurrentUser user) {
+            Databases databases,
+            FactFinding finding,
+            RevealingCodes revealing,
+            UnitLabelRepository unitLabelRepository,
+            CurrentUser user,
+            Session session) {
         this.databases = databases;
         this.finding = finding;
         this.revealing = revealing;
         this.unitLabelRepository = unitLabelRepository;
         this.user = user;
+        this.session = session;
     }
 
     /** The tables and the condition for the rows {@code p} of the parts that lie at a gate now, with their runs {@code r}. */
@@ -131,9 +138,10 @@ public class WaitingPartQueries {
     /** The number of parts and units that lie at any gate. */
     public long count() {
         OwnParties self = finding.self(user.required().organisation());
-        return databases.of(
+        return databases.inTransaction(
                 self.organisation(),
-                Sql.of("SELECT COUNT(DISTINCT ?) FROM ?", GOODS, lying(self.brandParty()))::number);
+                () -> Sql.of("SELECT COUNT(DISTINCT ?) FROM ?", GOODS, lying(self.brandParty()))
+                        .number(session));
     }
 
     /** What lies at any gate, newest first; the first page is 1. */
@@ -156,16 +164,16 @@ public class WaitingPartQueries {
                 .sortable("items", "parts")
                 .sortable("when", "since");
         return databases
-                .of(self.organisation(), session -> list.keys(session, query))
+                .inTransaction(self.organisation(), () -> list.keys(session, query))
                 .load(goods -> list(Sql.of("? IN (?)", GOODS, goods), Sql.of("FIELD(goods, ?)", goods)));
     }
 
     /** What the clerk of this gate must still fetch, measure or take out of the stock; newest first. */
     public Optional<List<WaitingPart>> errands(String gate) {
         return databases
-                .of(
+                .inTransaction(
                         user.required().organisation(),
-                        session -> Optional.ofNullable(session.find(ReceivingGate.class, Sql.ascii(gate))))
+                        () -> Optional.ofNullable(session.find(ReceivingGate.class, Sql.ascii(gate))))
                 .map(found -> list(
                         Sql.of(
                                 "p.gate_id = ? AND (p.state <> 'ASIDE' OR p.reasons REGEXP 'ACCEPTED_OFFLINE|SAMPLE_IN_UNIT')",
@@ -175,22 +183,22 @@ public class WaitingPartQueries {
 
     private List<WaitingPart> list(Sql wanted, Sql order) {
         OwnParties self = finding.self(user.required().organisation());
-        return databases.of(self.organisation(), session -> {
+        return databases.inTransaction(self.organisation(), () -> {
             List<String> asked = Sql.of(
                             "SELECT subject FROM approval_request WHERE kind = ? AND state = 'WAITING'",
                             OverridingDecisions.KIND)
                     .texts(session);
             return Sql.of(ROWS + " ORDER BY ?", GOODS, lying(self.brandParty()), wanted, order)
-                    .list(session, row -> read(session, row, asked));
+                    .list(session, row -> read(row, asked));
         });
     }
 
-    private WaitingPart read(Session session, ResultSet row, List<String> asked) throws SQLException {
+    private WaitingPart read(ResultSet row, List<String> asked) throws SQLException {
         String goods = row.getString("goods");
         boolean loose = goods.contains("/");
         String label = loose
-                ? printed(session, row.getString("ref"), row.getInt("item"))
-                : unitLabelRepository.sscc(session, goods).orElse(goods);
+                ? printed(row.getString("ref"), row.getInt("item"))
+                : unitLabelRepository.sscc(goods).orElse(goods);
         List<String> named =
                 List.of(Objects.requireNonNullElse(row.getString("reasons"), "").split(" "));
         PartState state = PartState.valueOf(row.getString("state"));
@@ -216,10 +224,10 @@ public class WaitingPartQueries {
                 row.getLong("since"));
     }
 
-    private String printed(Session session, String ref, int index) {
+    private String printed(String ref, int index) {
         RevealingCodes.RevealedCodes codes =
-                revealing.openOwn(session, user.required().organisation(), CodePurpose.SINGLE_ITEM, ref, 1);
-        return codes.serial(session, index)
+                revealing.openOwn(user.required().organisation(), CodePurpose.SINGLE_ITEM, ref, 1);
+        return codes.serial(index)
                 .map(PrintedSerial::text)
                 .orElseGet(() -> codes.code(index).value());
     }

@@ -2,11 +2,14 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
 /** The scans that wait for their records, in the caller's transaction. */
-public record WaitingScanRepository(Session session) {
+@Dependent
+public class WaitingScanRepository {
     public static final List<String> EXPORTED_TABLES = List.of("receiving_wait");
 
     /** Longer texts name no part. */
@@ -16,6 +19,13 @@ public record WaitingScanRepository(Session session) {
 
     /** @param accountId of the clerk */
     public record WaitingScan(String seenHash, String seen, String gateId, String accountId, long scannedAt) {}
+
+    private final Session session;
+
+    @Inject
+    WaitingScanRepository(Session session) {
+        this.session = session;
+    }
 
     /** @param height of the read model that lacked the record */
     void add(String seen, GateScan scan, long height) {

@@ -20,15 +20,17 @@ public class WaitingScanService {
     public record UnrecordedPart(String id, String label, String gateId, long since) {}
 
     private final UnitOfWork unitOfWork;
+    private final WaitingScanRepository waitingScanRepository;
 
     @Inject
-    WaitingScanService(UnitOfWork unitOfWork) {
+    WaitingScanService(UnitOfWork unitOfWork, WaitingScanRepository waitingScanRepository) {
         this.unitOfWork = unitOfWork;
+        this.waitingScanRepository = waitingScanRepository;
     }
 
     /** Newest first. */
     public List<UnrecordedPart> list() {
-        return unitOfWork.inOwnDatabase(session -> new WaitingScanRepository(session).newest(ROWS_MAX)).stream()
+        return unitOfWork.inTransaction(() -> waitingScanRepository.newest(ROWS_MAX)).stream()
                 .map(one -> new UnrecordedPart(one.seenHash(), label(one.seen()), one.gateId(), one.scannedAt()))
                 .toList();
     }
@@ -41,11 +43,11 @@ public class WaitingScanService {
     }
 
     public long count() {
-        return unitOfWork.inOwnDatabase(session -> new WaitingScanRepository(session).count());
+        return unitOfWork.inTransaction(() -> waitingScanRepository.count());
     }
 
     /** For a part whose record will never come. Its decision stays. */
     public boolean remove(String id) {
-        return unitOfWork.inOwnDatabase(session -> new WaitingScanRepository(session).remove(id));
+        return unitOfWork.inTransaction(() -> waitingScanRepository.remove(id));
     }
 }

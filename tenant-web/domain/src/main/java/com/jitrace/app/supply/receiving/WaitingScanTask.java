@@ -17,32 +17,38 @@ class WaitingScanTask implements Chore {
     private final FactFinding finding;
     private final ScanningParts scanning;
     private final RequestContextController requests;
+    private final WaitingScanRepository waitingScanRepository;
 
     @Inject
     WaitingScanTask(
-            Databases databases, FactFinding finding, ScanningParts scanning, RequestContextController requests) {
+            Databases databases,
+            FactFinding finding,
+            ScanningParts scanning,
+            RequestContextController requests,
+            WaitingScanRepository waitingScanRepository) {
         this.requests = requests;
         this.databases = databases;
         this.finding = finding;
         this.scanning = scanning;
+        this.waitingScanRepository = waitingScanRepository;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> {
-            long checked = new WaitingScanRepository(session).lowestHeight();
-            return checked < Long.MAX_VALUE && checked < finding.height(session) ? 0 : NEVER;
+        return look -> {
+            long checked = waitingScanRepository.lowestHeight();
+            return checked < Long.MAX_VALUE && checked < finding.height() ? 0 : NEVER;
         };
     }
 
     @Override
     public void run(OrganisationId organisation) {
-        long height = databases.of(organisation, finding::height);
-        List<WaitingScanRepository.WaitingScan> scans = databases.of(
-                organisation, session -> new WaitingScanRepository(session).checkedBelow(height, SCANS_PER_RUN_MAX));
+        long height = databases.inTransaction(organisation, finding::height);
+        List<WaitingScanRepository.WaitingScan> scans = databases.inTransaction(
+                organisation, () -> waitingScanRepository.checkedBelow(height, SCANS_PER_RUN_MAX));
         if (!scans.isEmpty()) {
             judge(organisation, scans);
-            databases.of(organisation, session -> new WaitingScanRepository(session).markChecked(scans, height));
+            databases.inTransaction(organisation, () -> waitingScanRepository.markChecked(scans, height));
         }
     }
 

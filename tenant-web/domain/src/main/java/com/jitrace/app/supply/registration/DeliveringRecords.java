@@ -7,9 +7,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.part.ReadingRecords;
-import com.jitrace.app.supply.part.StoredRecord;
-import com.jitrace.app.supply.part.StoredSeal;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.PreSubmitDelivery;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
@@ -25,7 +23,6 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.hibernate.Session;
 
 /**
  * Copies the records of shipped parts before the shipment can reach the chain. The manufacturer gets every record with the openings of its sealed
@@ -38,18 +35,30 @@ public class DeliveringRecords implements PreSubmitDelivery {
 
     private static final Logger LOG = Logger.getLogger(DeliveringRecords.class.getName());
 
-    /** A record with the openings of its sealed values. */
-    private record Copy(StoredRecord record, List<StoredSeal> seals) {}
-
     private final Databases databases;
     private final Organisations organisations;
     private final SharingFiles sharing;
+    private final PartRepository partRepository;
+    private final RegistrationQueries registrationQueries;
+    private final OutboxRepository outboxRepository;
+    private final UnitRepository unitRepository;
 
     @Inject
-    DeliveringRecords(Databases databases, Organisations organisations, SharingFiles sharing) {
+    DeliveringRecords(
+            Databases databases,
+            Organisations organisations,
+            SharingFiles sharing,
+            PartRepository partRepository,
+            RegistrationQueries registrationQueries,
+            OutboxRepository outboxRepository,
+            UnitRepository unitRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.sharing = sharing;
+        this.partRepository = partRepository;
+        this.registrationQueries = registrationQueries;
+        this.outboxRepository = outboxRepository;
+        this.unitRepository = unitRepository;
     }
 
     @Override
@@ -59,13 +68,7 @@ public class DeliveringRecords implements PreSubmitDelivery {
 
     @Override
     public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
-        if (databases
-                .read(
-                        from,
-                        session -> session.createQuery("select r.ref from StoredRecord r", String.class)
-                                .setMaxResults(1)
-                                .list())
-                .isEmpty()) {
+        if (databases.readOnly(from, () -> partRepository.refsWithRecords()).isEmpty()) {
             return;
         }
         for (Statement statement : statements) {
@@ -76,11 +79,11 @@ public class DeliveringRecords implements PreSubmitDelivery {
     }
 
     private void deliver(OrganisationId from, OrganisationId tenant, Ship ship) {
-        List<WritingRecords.Span> spans = databases.of(from, session -> spans(session, ship.goods()));
-        List<String> commitments = databases.of(
+        List<WritingRecords.Span> spans = databases.inTransaction(from, () -> spans(ship.goods()));
+        List<String> commitments = databases.inTransaction(
                 from,
-                session -> spans.stream()
-                        .flatMap(span -> commitments(session, span).stream())
+                () -> spans.stream()
+                        .flatMap(span -> registrationQueries.commitments(span).stream())
                         .distinct()
                         .toList());
         List<OrganisationId> others = organisations.partyById(ship.to()).map(Party::organisation).stream()
@@ -89,17 +92,19 @@ public class DeliveringRecords implements PreSubmitDelivery {
         IntStream.iterate(0, at -> at < commitments.size(), at -> at + RECORDS_MAX)
                 .forEach(at -> {
                     List<String> some = commitments.subList(at, Math.min(commitments.size(), at + RECORDS_MAX));
-                    List<Copy> copies = databases.of(from, session -> copies(session, some));
+                    List<RegistrationQueries.Copy> copies =
+                            databases.inTransaction(from, () -> registrationQueries.copies(some));
                     if (!tenant.equals(from)) {
                         // the files first, so that a visible record always has its certificate
                         certificates(copies).forEach(hash -> share(from, tenant, hash));
-                        databases.of(tenant, session -> keep(session, copies, true));
+                        databases.inTransaction(tenant, () -> registrationQueries.keep(copies, true));
                     }
-                    others.forEach(other -> databases.of(other, session -> keep(session, copies, false)));
+                    others.forEach(
+                            other -> databases.inTransaction(other, () -> registrationQueries.keep(copies, false)));
                 });
     }
 
-    private static Set<String> certificates(List<Copy> copies) {
+    private static Set<String> certificates(List<RegistrationQueries.Copy> copies) {
         return copies.stream()
                 .map(copy -> copy.record().content().optionalText("certificate").orElse(""))
                 .filter(hash -> !hash.isEmpty())
@@ -115,12 +120,12 @@ public class DeliveringRecords implements PreSubmitDelivery {
         }
     }
 
-    private static List<WritingRecords.Span> spans(Session session, Goods goods) {
+    private List<WritingRecords.Span> spans(Goods goods) {
         ShippedContents contents = goods instanceof Goods.OfUnit unit
-                ? ShippedContents.of(session, List.of(unit.unit()))
+                ? ShippedContents.of(outboxRepository, unitRepository, List.of(unit.unit()))
                 : new ShippedContents(List.of(), ((Goods.Loose) goods).items());
         List<WritingRecords.Span> spans = new ArrayList<>();
-        new UnitRepository(session)
+        unitRepository
                 .directlyInAny(contents.units())
                 .forEach(row -> spans.add(new WritingRecords.Span(
                         row.ref(), row.run().first(), row.run().last())));
@@ -130,44 +135,5 @@ public class DeliveringRecords implements PreSubmitDelivery {
                     .forEach(range -> spans.add(new WritingRecords.Span(items.batch(), range.first(), range.last())));
         }
         return spans;
-    }
-
-    private static List<String> commitments(Session session, WritingRecords.Span span) {
-        return session
-                .createQuery(
-                        "select r from StoredRecord r where r.ref = :ref and r.firstIndex <= :last"
-                                + " and r.lastIndex >= :first order by r.firstIndex",
-                        StoredRecord.class)
-                .setParameter("ref", span.ref())
-                .setParameter("first", span.first())
-                .setParameter("last", span.last())
-                .list()
-                .stream()
-                .filter(stored -> !ReadingRecords.refused(session, stored))
-                .map(StoredRecord::commitment)
-                .toList();
-    }
-
-    private static List<Copy> copies(Session session, List<String> commitments) {
-        PartRepository parts = new PartRepository(session);
-        return session.byMultipleIds(StoredRecord.class).multiLoad(commitments).stream()
-                .map(stored -> new Copy(
-                        stored.copy(),
-                        parts.seals(stored).stream().map(StoredSeal::copy).toList()))
-                .toList();
-    }
-
-    private static boolean keep(Session session, List<Copy> copies, boolean opened) {
-        copies.stream()
-                .filter(copy -> session.find(StoredRecord.class, copy.record().commitment()) == null)
-                .forEach(copy -> session.persist(copy.record().copy()));
-        session.flush();
-        if (opened) {
-            copies.stream()
-                    .flatMap(copy -> copy.seals().stream())
-                    .filter(seal -> session.find(StoredSeal.class, seal.commitment()) == null)
-                    .forEach(seal -> session.persist(seal.copy()));
-        }
-        return true;
     }
 }

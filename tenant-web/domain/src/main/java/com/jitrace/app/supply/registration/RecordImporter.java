@@ -2,6 +2,7 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.media.ArchiveRepository;
 import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.recording.Commissioning;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -42,7 +43,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * Imports the records of parts of one part number. A job writes some hundred in each transaction and skips parts that have a record, so it continues
@@ -63,14 +63,23 @@ public class RecordImporter implements Importer {
     private final Commissioning commissioning;
     private final Assignments assignments;
     private final WritingRecords writing;
+    private final ArchiveRepository archiveRepository;
+    private final RepeatedSerials repeatedSerials;
 
     @Inject
     RecordImporter(
-            UnitOfWork unitOfWork, Commissioning commissioning, Assignments assignments, WritingRecords writing) {
+            UnitOfWork unitOfWork,
+            Commissioning commissioning,
+            Assignments assignments,
+            WritingRecords writing,
+            ArchiveRepository archiveRepository,
+            RepeatedSerials repeatedSerials) {
         this.unitOfWork = unitOfWork;
         this.commissioning = commissioning;
         this.assignments = assignments;
         this.writing = writing;
+        this.archiveRepository = archiveRepository;
+        this.repeatedSerials = repeatedSerials;
     }
 
     @Override
@@ -167,7 +176,8 @@ public class RecordImporter implements Importer {
                         assignment,
                         codes,
                         commissioning.locate(unitOfWork.user().organisation(), codes.values()),
-                        FileArchive.of(unitOfWork, check.options().text(FileArchive.OPTION)))
+                        FileArchive.of(
+                                archiveRepository, unitOfWork, check.options().text(FileArchive.OPTION)))
                 .check();
         boolean withDeviations = check.options().isSet(WITH_DEVIATIONS);
         List<CheckingFile.Good> meant = result.good().stream()
@@ -190,8 +200,8 @@ public class RecordImporter implements Importer {
     }
 
     private List<CheckingFile.Good> unregistered(List<CheckingFile.Good> rows, FileCheck check) {
-        Predicate<PartRecord> registered = unitOfWork.inOwnDatabase(session ->
-                registered(session, rows.stream().map(CheckingFile.Good::record).toList()));
+        Predicate<PartRecord> registered = unitOfWork.inTransaction(
+                () -> registered(rows.stream().map(CheckingFile.Good::record).toList()));
         rows.stream()
                 .filter(row -> registered.test(row.record()))
                 .forEach(row -> check.fault(RecordProblem.REGISTERED_ALREADY.fault(
@@ -199,9 +209,9 @@ public class RecordImporter implements Importer {
         return rows.stream().filter(row -> !check.hasFault(row.line())).toList();
     }
 
-    private Predicate<PartRecord> registered(Session session, List<PartRecord> records) {
+    private Predicate<PartRecord> registered(List<PartRecord> records) {
         Map<String, BitSet> known = new HashMap<>();
-        writing.registered(session, records)
+        writing.registered(records)
                 .forEach(span ->
                         known.computeIfAbsent(span.ref(), ref -> new BitSet()).set(span.first(), span.last() + 1));
         return record -> known.getOrDefault(record.ref(), new BitSet()).get(record.first());
@@ -221,7 +231,7 @@ public class RecordImporter implements Importer {
                     SUMMARY, check.rowCount(), good.size() - deviating, deviating, check.rowCount() - good.size()));
         }
         unitOfWork
-                .inOwnDatabase(session -> RepeatedSerials.notes(session, check.fact(PRODUCT), good))
+                .inTransaction(() -> repeatedSerials.notes(check.fact(PRODUCT), good))
                 .forEach(check::note);
     }
 
@@ -246,16 +256,16 @@ public class RecordImporter implements Importer {
     private Writer writer(Assignment assignment, List<PartRecord> records, FileCheck check) {
         Optional<PlaceInput> where = PlaceOption.in(check.options());
         unitOfWork
-                .inOwnDatabase(session -> commissioning.uncovered(session, assignment.role(), where))
+                .inTransaction(() -> commissioning.uncovered(assignment.role(), where))
                 .ifPresent(
                         uncovered -> check.faultOfCommit(FieldFault.of("", "part.region", uncovered.allowedCodes())));
         return run -> {
             for (int from = 0; from < records.size(); from += Commissioning.ENTRIES_MAX) {
                 List<PartRecord> some =
                         records.subList(from, Math.min(records.size(), from + Commissioning.ENTRIES_MAX));
-                unitOfWork.inOwnDatabase(session -> {
-                    writing.alone(session);
-                    return run.portion(session, () -> write(session, assignment, some, where));
+                unitOfWork.inTransaction(() -> {
+                    writing.alone();
+                    return run.portion(() -> write(assignment, some, where));
                 });
                 run.progress(from + some.size());
             }
@@ -263,13 +273,12 @@ public class RecordImporter implements Importer {
         };
     }
 
-    private ListOutcome write(
-            Session session, Assignment assignment, List<PartRecord> records, Optional<PlaceInput> where) {
+    private ListOutcome write(Assignment assignment, List<PartRecord> records, Optional<PlaceInput> where) {
         List<PartRecord> left =
-                records.stream().filter(registered(session, records).negate()).toList();
+                records.stream().filter(registered(records).negate()).toList();
         return left.isEmpty()
                 ? ListOutcome.Stored.NOTHING
-                : writing.write(session, unitOfWork.user(), assignment, left, where)
+                : writing.write(unitOfWork.user(), assignment, left, where)
                         .map(written -> new ListOutcome.Stored(List.of(), left.size(), 0, List.of(written.row())))
                         .orElse(ListOutcome.Stored.NOTHING);
     }

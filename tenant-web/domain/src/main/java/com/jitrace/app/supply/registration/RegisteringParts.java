@@ -10,8 +10,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.supply.specification.Measured;
@@ -62,6 +62,7 @@ public class RegisteringParts {
     private final Assignments assignments;
     private final WritingRecords writing;
     private final CurrentUser user;
+    private final RegistrationQueries registrationQueries;
 
     @Inject
     RegisteringParts(
@@ -69,12 +70,14 @@ public class RegisteringParts {
             Commissioning commissioning,
             Assignments assignments,
             WritingRecords writing,
-            CurrentUser user) {
+            CurrentUser user,
+            RegistrationQueries registrationQueries) {
         this.databases = databases;
         this.commissioning = commissioning;
         this.assignments = assignments;
         this.writing = writing;
         this.user = user;
+        this.registrationQueries = registrationQueries;
     }
 
     /**
@@ -114,17 +117,17 @@ public class RegisteringParts {
 
     private Outcome write(SignedIn who, Assignment assignment, RecordCheck.Result result, Optional<PlaceInput> where) {
         PartRecord record = result.record().orElseThrow();
-        return databases.of(who.organisation(), session -> {
-            writing.alone(session);
-            if (!writing.registered(session, List.of(record)).isEmpty()) {
+        return databases.inTransaction(who.organisation(), () -> {
+            writing.alone();
+            if (!writing.registered(List.of(record)).isEmpty()) {
                 return refused(record.subject(), RecordProblem.REGISTERED_ALREADY);
             }
-            Optional<UncoveredRegion> uncovered = commissioning.uncovered(session, assignment.role(), where);
+            Optional<UncoveredRegion> uncovered = commissioning.uncovered(assignment.role(), where);
             if (uncovered.isPresent()) {
                 return new NotRegistered(List.of(RecordProblem.REGION.fault(
                         0, "", uncovered.get().region(), uncovered.get().allowedCodes())));
             }
-            Optional<WritingRecords.Written> written = writing.write(session, who, assignment, List.of(record), where);
+            Optional<WritingRecords.Written> written = writing.write(who, assignment, List.of(record), where);
             return written.isEmpty()
                     ? refused(record.subject(), RecordProblem.CODE_UNKNOWN)
                     : new Registered(
@@ -149,10 +152,10 @@ public class RegisteringParts {
 
     /** The index of the first of these parts of which this organisation has no record. */
     public OptionalInt firstUnregistered(Selection.Range parts) {
-        List<WritingRecords.Span> known = databases.of(
+        List<WritingRecords.Span> known = databases.inTransaction(
                 user.required().organisation(),
-                session -> WritingRecords.registered(
-                        session, new WritingRecords.Span(Sql.ascii(parts.ref()), parts.first(), parts.last())));
+                () -> registrationQueries.registered(
+                        new WritingRecords.Span(AsciiColumn.searchValue(parts.ref()), parts.first(), parts.last())));
         BitSet registered = new BitSet();
         known.forEach(span -> registered.set(span.first(), span.last() + 1));
         int missing = registered.nextClearBit(Math.max(0, parts.first()));

@@ -29,12 +29,15 @@ public class RegisteringStandIns {
     private final UnitOfWork unitOfWork;
     private final Assignments assignments;
     private final WritingRecords writing;
+    private final PartRepository partRepository;
 
     @Inject
-    RegisteringStandIns(UnitOfWork unitOfWork, Assignments assignments, WritingRecords writing) {
+    RegisteringStandIns(
+            UnitOfWork unitOfWork, Assignments assignments, WritingRecords writing, PartRepository partRepository) {
         this.unitOfWork = unitOfWork;
         this.assignments = assignments;
         this.writing = writing;
+        this.partRepository = partRepository;
     }
 
     /**
@@ -49,14 +52,14 @@ public class RegisteringStandIns {
                 assignment.map(found -> records(found, batch.ref(), items)).orElse(List.of());
         for (int from = 0; from < records.size(); from += Commissioning.ENTRIES_MAX) {
             List<PartRecord> some = records.subList(from, Math.min(records.size(), from + Commissioning.ENTRIES_MAX));
-            unitOfWork.inOwnDatabase(session -> {
-                writing.alone(session);
-                return writing.registered(session, some).isEmpty()
-                        && writing.write(session, who, assignment.orElseThrow(), some, Optional.of(where))
+            unitOfWork.inTransaction(() -> {
+                writing.alone();
+                return writing.registered(some).isEmpty()
+                        && writing.write(who, assignment.orElseThrow(), some, Optional.of(where))
                                 .isPresent();
             });
         }
-        return unitOfWork.inOwnDatabase(session -> new PartRepository(session).submissions(batch.ref()));
+        return unitOfWork.inTransaction(() -> partRepository.submissions(batch.ref()));
     }
 
     /** Equal neighbours share a record. It has only the values for which the customer's specification asks. */

@@ -2,28 +2,33 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.text.Sentence;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Notes serial numbers that a file gives to more than one part. They are not errors, because makers restart their numbering each year or lot. */
-final class RepeatedSerials {
+@Dependent
+class RepeatedSerials {
     private static final int NOTES_MAX = 5;
 
-    private RepeatedSerials() {}
+    private final PartRepository partRepository;
+
+    @Inject
+    RepeatedSerials(PartRepository partRepository) {
+        this.partRepository = partRepository;
+    }
 
     /** @param rows of parts that have no record yet */
-    static List<Sentence> notes(Session session, String product, List<CheckingFile.Good> rows) {
+    List<Sentence> notes(String product, List<CheckingFile.Good> rows) {
         List<CheckingFile.Good> numbered =
                 rows.stream().filter(row -> !row.record().serial().isEmpty()).toList();
-        Set<String> used = new PartRepository(session)
-                .usedSerials(
-                        product,
-                        numbered.stream().map(row -> row.record().serial()).toList());
+        Set<String> used = partRepository.usedSerials(
+                product, numbered.stream().map(row -> row.record().serial()).toList());
         Map<String, Integer> firstLines = new HashMap<>();
         List<Sentence> notes = new ArrayList<>();
         for (CheckingFile.Good row : numbered) {

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.adoption.AdoptingLabels;
+import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.IssuingCodes;
 import com.jitrace.app.goods.code.OrderingCodes;
 import com.jitrace.app.goods.code.QuotaReservation;
@@ -8,6 +9,7 @@ import com.jitrace.app.goods.outcome.RolledBack;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.supply.part.Allotments;
+import com.jitrace.app.supply.part.PartDrawRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -21,6 +23,8 @@ class SheetBatchRepository {
     private final IssuingCodes issuing;
     private final AdoptingLabels adopting;
     private final Allotments allotments;
+    private final CodeBatchRepository codeBatchRepository;
+    private final PartDrawRepository partDrawRepository;
 
     @Inject
     SheetBatchRepository(
@@ -28,22 +32,26 @@ class SheetBatchRepository {
             QuotaReservation reserving,
             IssuingCodes issuing,
             AdoptingLabels adopting,
-            Allotments allotments) {
+            Allotments allotments,
+            CodeBatchRepository codeBatchRepository,
+            PartDrawRepository partDrawRepository) {
         this.session = session;
         this.reserving = reserving;
         this.issuing = issuing;
         this.adopting = adopting;
         this.allotments = allotments;
+        this.codeBatchRepository = codeBatchRepository;
+        this.partDrawRepository = partDrawRepository;
     }
 
     void lock() {
-        allotments.lock(session);
+        allotments.lock();
     }
 
     /** Returns the submission. */
     long add(SignedIn who, SheetPlan plan, String ref, long now) {
         SheetTarget target = plan.target();
-        long left = allotments.left(session, target.allotment());
+        long left = allotments.left(target.allotment());
         if (plan.pieces() > left) {
             throw SheetCodeIssuer.refused("sheet.over-grant", left);
         } else if (target.allotment().hasMarks()) {
@@ -52,7 +60,6 @@ class SheetBatchRepository {
                     .map(PrintedSerial::text)
                     .toList();
             adopting.adopt(
-                            session,
                             who,
                             target.part(),
                             "",
@@ -61,20 +68,16 @@ class SheetBatchRepository {
                         throw SheetCodeIssuer.refused(
                                 fault.why().key(), fault.why().arguments().toArray());
                     });
-        } else if (reserving.reserveWithoutIssue(
-                        session, who, ref, target.part().id(), plan.pieces(), "")
+        } else if (reserving.reserveWithoutIssue(who, ref, target.part().id(), plan.pieces(), "")
                 instanceof OrderingCodes.NotOrdered not) {
             throw SheetCodeIssuer.refused(not.code(), not.argument());
         } else {
             issuing.send(
-                    session,
                     who,
                     ref,
-                    issuing.unissued(session, who.organisation(), ref)
-                            .orElseThrow()
-                            .tree());
+                    issuing.unissued(who.organisation(), ref).orElseThrow().tree());
         }
-        allotments.addDraw(session, target.allotment(), ref, plan.pieces(), who.accountId(), now);
-        return issuing.submission(session, ref);
+        partDrawRepository.addDraw(target.allotment(), ref, plan.pieces(), who.accountId(), now);
+        return codeBatchRepository.submission(ref);
     }
 }

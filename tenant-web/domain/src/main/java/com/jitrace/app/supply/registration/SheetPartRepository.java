@@ -50,7 +50,7 @@ class SheetPartRepository {
                     plan.enteredBy()));
             first += row.pieces();
         }
-        records.keep(session, drafts, issue);
+        records.keep(drafts, issue);
     }
 
     /** Puts parts that were sent back on their way to the gate again; their supplier has recorded no receipt. Returns the submissions. */
@@ -58,7 +58,6 @@ class SheetPartRepository {
         return ItemLists.portions(ItemLists.joined(sentBack.stream().flatMap(one -> stored.sentBack(one).stream())))
                 .stream()
                 .map(some -> outbox.add(
-                        session,
                         who.organisation(),
                         brandParty,
                         Act.SHIP.written(),

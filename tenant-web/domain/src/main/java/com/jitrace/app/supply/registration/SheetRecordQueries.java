@@ -26,48 +26,57 @@ class SheetRecordQueries {
     private final Session session;
     private final ReadModelQueries readModelQueries;
     private final AdoptingLabels adopting;
+    private final MakerQueries makerQueries;
+    private final PartRepository partRepository;
 
     @Inject
-    SheetRecordQueries(Session session, ReadModelQueries readModelQueries, AdoptingLabels adopting) {
+    SheetRecordQueries(
+            Session session,
+            ReadModelQueries readModelQueries,
+            AdoptingLabels adopting,
+            MakerQueries makerQueries,
+            PartRepository partRepository) {
         this.session = session;
         this.readModelQueries = readModelQueries;
         this.adopting = adopting;
+        this.makerQueries = makerQueries;
+        this.partRepository = partRepository;
     }
 
     Map<SheetRow.Key, StoredRecord> known(SheetTarget target, List<SheetRow> rows) {
         Map<Boolean, List<SheetRow.Key>> keys = rows.stream()
                 .map(SheetRow::key)
                 .collect(Collectors.partitioningBy(key -> key.serial().isEmpty()));
-        return new MakerQueries(session)
-                        .records(
-                                target.supplier(),
-                                target.part().id(),
-                                keys.getOrDefault(false, List.of()).stream()
-                                        .map(SheetRow.Key::serial)
-                                        .toList(),
-                                keys.getOrDefault(true, List.of()).stream()
-                                        .map(SheetRow.Key::lot)
-                                        .toList())
-                        .stream()
-                        .collect(Collectors.toMap(SheetRow.Key::of, stored -> stored, (first, other) -> first));
+        return makerQueries
+                .records(
+                        target.supplier(),
+                        target.part().id(),
+                        keys.getOrDefault(false, List.of()).stream()
+                                .map(SheetRow.Key::serial)
+                                .toList(),
+                        keys.getOrDefault(true, List.of()).stream()
+                                .map(SheetRow.Key::lot)
+                                .toList())
+                .stream()
+                .collect(Collectors.toMap(SheetRow.Key::of, stored -> stored, (first, other) -> first));
     }
 
     /** Those marks of the rows that name an item already. */
     Set<PrintedSerial> takenMarks(OrganisationId brand, List<SheetRow> rows) {
         return adopting.taken(
-                session,
-                brand,
-                rows.stream().flatMap(row -> row.mark().stream()).collect(Collectors.toSet()));
+                brand, rows.stream().flatMap(row -> row.mark().stream()).collect(Collectors.toSet()));
     }
 
     PartRecord read(StoredRecord stored) {
-        return new PartRepository(session).read(stored).record();
+        return partRepository.read(stored).record();
     }
 
     /** Those of a record's parts that are on their way back to their maker. */
     List<BatchItems> sentBack(StoredRecord stored) {
         return Run.within(
-                        readModelQueries.runs(session, stored.ref(), stored.first(), stored.last()), stored.first(), stored.last())
+                        readModelQueries.runs(stored.ref(), stored.first(), stored.last()),
+                        stored.first(),
+                        stored.last())
                 .stream()
                 .filter(run -> run.state().status().equals(ItemState.RELEASED)
                         && run.state().addressee().equals(stored.authorParty()))

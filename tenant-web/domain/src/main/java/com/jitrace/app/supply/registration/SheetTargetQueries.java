@@ -1,10 +1,11 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Allotments;
 import com.jitrace.app.supply.part.Mandates;
+import com.jitrace.app.supply.part.PartAllotmentRepository;
 import com.jitrace.app.supply.part.PartRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -17,31 +18,43 @@ class SheetTargetQueries {
     private final Session session;
     private final Allotments allotments;
     private final Mandates mandates;
-    private final Partners partners;
-    private final Catalogue catalogue;
+
+    private final ProductRepository productRepository;
+    private final PartnershipRepository partnershipRepository;
+    private final PartAllotmentRepository partAllotmentRepository;
+    private final PartRepository partRepository;
 
     @Inject
     SheetTargetQueries(
-            Session session, Allotments allotments, Mandates mandates, Partners partners, Catalogue catalogue) {
+            Session session,
+            Allotments allotments,
+            Mandates mandates,
+            ProductRepository productRepository,
+            PartnershipRepository partnershipRepository,
+            PartAllotmentRepository partAllotmentRepository,
+            PartRepository partRepository) {
         this.session = session;
         this.allotments = allotments;
         this.mandates = mandates;
-        this.partners = partners;
-        this.catalogue = catalogue;
+
+        this.productRepository = productRepository;
+        this.partnershipRepository = partnershipRepository;
+        this.partAllotmentRepository = partAllotmentRepository;
+        this.partRepository = partRepository;
     }
 
     /** Empty unless the supplier has a grant of codes and is authorised to make the part number. */
     Optional<SheetTarget> find(String party, String product) {
-        PartRepository parts = new PartRepository(session);
-        return allotments
-                .find(session, Sql.ascii(party), Sql.ascii(product))
-                .filter(allotment -> mandates.covers(session, party, product))
+
+        return partAllotmentRepository
+                .find(Sql.ascii(party), Sql.ascii(product))
+                .filter(allotment -> mandates.covers(party, product))
                 .map(allotment -> new SheetTarget(
                         allotment,
-                        partners.name(session, party).orElse(""),
-                        catalogue.find(session, product).orElseThrow(),
-                        parts.number(product).orElseThrow().tracing(),
-                        parts.specification(product).orElseThrow().specification(),
-                        allotments.left(session, allotment)));
+                        partnershipRepository.nameOf(party).orElse(""),
+                        productRepository.find(product).orElseThrow(),
+                        partRepository.number(product).orElseThrow().tracing(),
+                        partRepository.specification(product).orElseThrow().specification(),
+                        allotments.left(allotment)));
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.goods.media.ArchiveRepository;
 import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
@@ -36,6 +37,7 @@ public class SupplierSheetImporter implements Importer {
     private final SupplierSheetPlanner planner;
     private final SupplierSheetWriter writer;
     private final AttachmentService attachmentService;
+    private final ArchiveRepository archiveRepository;
 
     @Inject
     SupplierSheetImporter(
@@ -43,12 +45,14 @@ public class SupplierSheetImporter implements Importer {
             SheetTargetFinder targets,
             SupplierSheetPlanner planner,
             SupplierSheetWriter writer,
-            AttachmentService attachmentService) {
+            AttachmentService attachmentService,
+            ArchiveRepository archiveRepository) {
         this.unitOfWork = unitOfWork;
         this.targets = targets;
         this.planner = planner;
         this.writer = writer;
         this.attachmentService = attachmentService;
+        this.archiveRepository = archiveRepository;
     }
 
     /** @param party the supplier's */
@@ -96,7 +100,8 @@ public class SupplierSheetImporter implements Importer {
     public Writer check(FileCheck check) throws UnreadableTable {
         SheetTarget target = target(check.options());
         check.askAbout(Header.CODE);
-        FileArchive archive = FileArchive.of(unitOfWork, check.options().text(FileArchive.OPTION));
+        FileArchive archive =
+                FileArchive.of(archiveRepository, unitOfWork, check.options().text(FileArchive.OPTION));
         List<SheetRow> rows =
                 check.file().faults().isEmpty() ? new SheetRowReader(check, target, archive).read() : List.of();
         if (!rows.isEmpty()

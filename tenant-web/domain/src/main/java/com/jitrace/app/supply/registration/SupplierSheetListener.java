@@ -22,12 +22,15 @@ class SupplierSheetListener implements Subscriber {
     private final Databases databases;
     private final SupplierSheetRepository sheets;
     private final Outbox outbox;
+    private final MakerQueries makerQueries;
 
     @Inject
-    SupplierSheetListener(Databases databases, SupplierSheetRepository sheets, Outbox outbox) {
+    SupplierSheetListener(
+            Databases databases, SupplierSheetRepository sheets, Outbox outbox, MakerQueries makerQueries) {
         this.databases = databases;
         this.sheets = sheets;
         this.outbox = outbox;
+        this.makerQueries = makerQueries;
     }
 
     @Override
@@ -43,13 +46,13 @@ class SupplierSheetListener implements Subscriber {
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
         EntryCertified issue = event.as(EntryCertified.class);
-        return databases.of(brand, session -> {
+        return databases.inTransaction(brand, () -> {
             if (sheets.beginRegistration(issue.subject())) {
-                List<StoredRecord> records = new MakerQueries(session).records(issue.subject());
+                List<StoredRecord> records = makerQueries.records(issue.subject());
                 for (int from = 0; from < records.size(); from += Commissioning.ENTRIES_MAX) {
                     List<StoredRecord> some =
                             records.subList(from, Math.min(records.size(), from + Commissioning.ENTRIES_MAX));
-                    long submission = outbox.addAgain(session, brand, issue.author(), entries(issue.author(), some));
+                    long submission = outbox.addAgain(brand, issue.author(), entries(issue.author(), some));
                     some.forEach(one -> one.sentWith(submission));
                     sheets.registeredWith(issue.subject(), submission);
                 }

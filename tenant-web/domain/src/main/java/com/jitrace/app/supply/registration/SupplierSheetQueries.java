@@ -1,11 +1,11 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.supply.registration.SupplierSheetService.ListedSheet;
 import com.jitrace.app.supply.registration.SupplierSheetService.SheetState;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import org.hibernate.Session;
@@ -14,28 +14,34 @@ import org.hibernate.Session;
 @Dependent
 class SupplierSheetQueries {
     private final Session session;
-    private final Partners partners;
-    private final Catalogue catalogue;
-    private final Outbox outbox;
+
+    private final ProductRepository productRepository;
+    private final PartnershipRepository partnershipRepository;
+    private final OutboxRepository outboxRepository;
 
     @Inject
-    SupplierSheetQueries(Session session, Partners partners, Catalogue catalogue, Outbox outbox) {
+    SupplierSheetQueries(
+            Session session,
+            ProductRepository productRepository,
+            PartnershipRepository partnershipRepository,
+            OutboxRepository outboxRepository) {
         this.session = session;
-        this.partners = partners;
-        this.catalogue = catalogue;
-        this.outbox = outbox;
+
+        this.productRepository = productRepository;
+        this.partnershipRepository = partnershipRepository;
+        this.outboxRepository = outboxRepository;
     }
 
     ListedSheet listed(SupplierSheet sheet) {
-        SheetState state = switch (outbox.state(session, sheet.outboxId())) {
+        SheetState state = switch (outboxRepository.state(sheet.outboxId())) {
             case FINAL -> sheet.isRegistered() ? SheetState.FINAL : SheetState.PENDING;
             case REFUSED -> SheetState.REFUSED;
             default -> SheetState.PENDING;
         };
         return new ListedSheet(
                 sheet,
-                partners.name(session, sheet.partyId()).orElse(""),
-                catalogue.find(session, sheet.productId()).map(Product::name).orElse(""),
+                partnershipRepository.nameOf(sheet.partyId()).orElse(""),
+                productRepository.find(sheet.productId()).map(Product::name).orElse(""),
                 state);
     }
 }

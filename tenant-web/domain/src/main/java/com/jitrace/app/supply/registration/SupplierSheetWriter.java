@@ -45,9 +45,9 @@ class SupplierSheetWriter {
         String ref = codes.prepare(plan);
         String brand = organisations.brandParty(unitOfWork.user().organisation());
         try {
-            return unitOfWork.inOwnDatabase(session -> {
+            return unitOfWork.inTransaction(() -> {
                 codes.lock();
-                return run.whole(session, () -> {
+                return run.whole(() -> {
                     List<Long> submissions =
                             new ArrayList<>(parts.deliverAgain(unitOfWork.user(), brand, plan.deliveredAgain()));
                     if (!plan.added().isEmpty()) {

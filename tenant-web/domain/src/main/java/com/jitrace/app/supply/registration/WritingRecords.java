@@ -11,7 +11,6 @@ import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.specification.Specification;
-import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.chain.merkle.Opening;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.hibernate.Session;
 
 /** Writes records and commissions their parts in one transaction on the author's own database. */
 @ApplicationScoped
@@ -46,6 +44,9 @@ class WritingRecords {
     private final Clock clock;
     private final RandomGenerator random;
     private final ProductFiles files;
+    private final MakerQueries makerQueries;
+    private final PartRepository partRepository;
+    private final RegistrationQueries registrationQueries;
 
     @Inject
     WritingRecords(
@@ -53,21 +54,27 @@ class WritingRecords {
             QuotaReservation reserving,
             Clock clock,
             RandomGenerator random,
-            ProductFiles files) {
+            ProductFiles files,
+            MakerQueries makerQueries,
+            PartRepository partRepository,
+            RegistrationQueries registrationQueries) {
         this.commissioning = commissioning;
         this.reserving = reserving;
         this.clock = clock;
         this.random = random;
         this.files = files;
+        this.makerQueries = makerQueries;
+        this.partRepository = partRepository;
+        this.registrationQueries = registrationQueries;
     }
 
     /** Keeps other transactions of this organisation from writing records until this one ends; it must be the transaction's first read. */
-    void alone(Session session) {
-        reserving.alone(session);
+    void alone() {
+        reserving.alone();
     }
 
     /** The items among these that have a record already, unless the chain refused it. */
-    List<Span> registered(Session session, List<PartRecord> records) {
+    List<Span> registered(List<PartRecord> records) {
         List<Span> known = new ArrayList<>();
         records.stream().map(PartRecord::ref).distinct().forEach(ref -> {
             int first = records.stream()
@@ -80,41 +87,18 @@ class WritingRecords {
                     .mapToInt(PartRecord::last)
                     .max()
                     .orElseThrow();
-            known.addAll(registered(session, new Span(ref, first, last)));
+            known.addAll(registrationQueries.registered(new Span(ref, first, last)));
         });
         return known;
     }
 
-    static List<Span> registered(Session session, Span within) {
-        return session
-                .createQuery(
-                        "select r.firstIndex, r.lastIndex from StoredRecord r where r.ref = :ref and r.firstIndex <= :last"
-                                + " and r.lastIndex >= :first and not exists (select o.id from OutboxRow o"
-                                + " where o.id = r.outboxId and o.state = :refused)",
-                        Object[].class)
-                .setParameter("ref", within.ref())
-                .setParameter("first", within.first())
-                .setParameter("last", within.last())
-                .setParameter("refused", OutboxRow.State.REFUSED)
-                .list()
-                .stream()
-                .map(row -> new Span(within.ref(), (Integer) row[0], (Integer) row[1]))
-                .toList();
-    }
-
     /** Writes records of items that have none, at most {@link Commissioning#ENTRIES_MAX}; empty when the author never had an authorisation. */
-    Optional<Written> write(
-            Session session,
-            SignedIn who,
-            Assignment assignment,
-            List<PartRecord> records,
-            Optional<PlaceInput> where) {
+    Optional<Written> write(SignedIn who, Assignment assignment, List<PartRecord> records, Optional<PlaceInput> where) {
         Specification demanded = assignment.specification().specification();
         Map<String, Optional<String>> drawers = new HashMap<>();
         List<Draft> drafts = records.stream()
                 .map(one -> drawers.computeIfAbsent(
-                                one.ref(),
-                                ref -> assignment.own() ? new MakerQueries(session).drawerOf(ref) : Optional.empty())
+                                one.ref(), ref -> assignment.own() ? makerQueries.drawerOf(ref) : Optional.empty())
                         .map(supplier -> entered(one, demanded, supplier, EnteredBy.CUSTOMER))
                         .orElseGet(() -> new Draft(
                                 one,
@@ -129,8 +113,8 @@ class WritingRecords {
                         one.committed().commitment(),
                         !one.maker().equals(assignment.party().id())))
                 .toList();
-        Optional<Long> row = commissioning.commission(session, who, assignment.role(), pieces, where);
-        row.ifPresent(id -> keep(session, drafts, id));
+        Optional<Long> row = commissioning.commission(who, assignment.role(), pieces, where);
+        row.ifPresent(id -> keep(drafts, id));
         return row.map(id ->
                 new Written(id, pieces.stream().map(Commissioning.Piece::doc).toList()));
     }
@@ -141,14 +125,14 @@ class WritingRecords {
     }
 
     /** @param row of the outbox; if the chain refuses it, the records do not count */
-    void keep(Session session, List<Draft> drafts, long row) {
-        PartRepository parts = new PartRepository(session);
+    void keep(List<Draft> drafts, long row) {
+
         drafts.stream()
                 .map(one -> one.record().certificate())
                 .filter(hash -> !hash.isEmpty())
                 .distinct()
-                .forEach(hash -> files.keep(session, hash));
-        drafts.forEach(one -> parts.keep(
+                .forEach(hash -> files.keep(hash));
+        drafts.forEach(one -> partRepository.keep(
                 new StoredRecord(one.record(), one.committed(), one.maker(), row, clock.millis()),
                 one.committed().seals()));
     }

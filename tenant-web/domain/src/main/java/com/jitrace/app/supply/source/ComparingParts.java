@@ -9,8 +9,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.attachment.AttachmentReader;
+import com.jitrace.app.supply.part.PartChainQueries;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.part.ReadingRecords;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.specification.Measured;
@@ -42,6 +42,8 @@ public class ComparingParts {
     private final Catalogue catalogue;
     private final AttachmentReader attachmentReader;
     private final PartSourceReader sources;
+    private final PartChainQueries partChainQueries;
+    private final PartRepository partRepository;
 
     @Inject
     ComparingParts(
@@ -49,12 +51,16 @@ public class ComparingParts {
             CodeLookup codeLookup,
             Catalogue catalogue,
             AttachmentReader attachmentReader,
-            PartSourceReader sources) {
+            PartSourceReader sources,
+            PartChainQueries partChainQueries,
+            PartRepository partRepository) {
         this.sources = sources;
         this.attachmentReader = attachmentReader;
         this.unitOfWork = unitOfWork;
         this.codeLookup = codeLookup;
         this.catalogue = catalogue;
+        this.partChainQueries = partChainQueries;
+        this.partRepository = partRepository;
     }
 
     /** Empty unless the scan names one part. Goods under their maker's codes have its picture. */
@@ -69,10 +75,9 @@ public class ComparingParts {
                     .orElse("");
             List<StoredRecord> records = unitOfWork.readDatabaseOf(
                     self,
-                    session -> new PartRepository(session)
-                            .records(item.ref(), item.index()).stream()
-                                    .filter(stored -> !ReadingRecords.refused(session, stored))
-                                    .toList());
+                    () -> partRepository.records(item.ref(), item.index()).stream()
+                            .filter(stored -> !partChainQueries.refused(stored))
+                            .toList());
             List<AttachmentReader.ItemFile> files = attachmentReader.held(item.ref(), item.index(), records);
             return records.stream()
                     .findFirst()
@@ -82,7 +87,7 @@ public class ComparingParts {
                             stored.serial(),
                             stored.lot(),
                             values(unitOfWork
-                                    .readDatabaseOf(self, session -> new PartRepository(session).read(stored))
+                                    .readDatabaseOf(self, () -> partRepository.read(stored))
                                     .record()
                                     .measured()),
                             files))

@@ -16,8 +16,8 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.link.SupplyOriginService;
 import com.jitrace.app.supply.part.EnteredBy;
+import com.jitrace.app.supply.part.PartChainQueries;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.part.ReadingRecords;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,6 +42,8 @@ public class PartSourceReader {
     private final SupplyOriginService origins;
     private final Partners partners;
     private final Organisations organisations;
+    private final PartChainQueries partChainQueries;
+    private final PartRepository partRepository;
 
     @Inject
     PartSourceReader(
@@ -49,12 +51,16 @@ public class PartSourceReader {
             RevealingCodes revealing,
             SupplyOriginService origins,
             Partners partners,
-            Organisations organisations) {
+            Organisations organisations,
+            PartChainQueries partChainQueries,
+            PartRepository partRepository) {
         this.unitOfWork = unitOfWork;
         this.revealing = revealing;
         this.origins = origins;
         this.partners = partners;
         this.organisations = organisations;
+        this.partChainQueries = partChainQueries;
+        this.partRepository = partRepository;
     }
 
     /** Those of these items, at most some hundred, that are parts supplied to the signed-in manufacturer. Auditors get short labels. */
@@ -80,10 +86,9 @@ public class PartSourceReader {
         }
         List<StoredRecord> records = unitOfWork.readDatabaseOf(
                 manufacturer,
-                session -> new PartRepository(session)
-                        .records(ref, items.first(), items.last()).stream()
-                                .filter(record -> !ReadingRecords.refused(session, record))
-                                .toList());
+                () -> partRepository.records(ref, items.first(), items.last()).stream()
+                        .filter(record -> !partChainQueries.refused(record))
+                        .toList());
         return records.stream()
                 .flatMap(record -> sources(manufacturer, record, items, wholeLabels).stream())
                 .toList();
@@ -109,12 +114,12 @@ public class PartSourceReader {
         String ref = record.ref();
         Optional<String> brand = firstMaker(ref).flatMap(organisations::find).map(Organisation::name);
         Optional<EnteredBy> entered = record.entered();
-        return unitOfWork.readDatabaseOf(manufacturer, session -> {
+        return unitOfWork.readDatabaseOf(manufacturer, () -> {
             RevealingCodes.RevealedCodes codes =
-                    revealing.openOwn(session, manufacturer, RevealingCodes.CodePurpose.SINGLE_ITEM, ref, 1);
+                    revealing.openOwn(manufacturer, RevealingCodes.CodePurpose.SINGLE_ITEM, ref, 1);
             return IntStream.rangeClosed(Math.max(items.first(), record.first()), Math.min(items.last(), record.last()))
                     .mapToObj(index -> {
-                        String label = codes.serial(session, index)
+                        String label = codes.serial(index)
                                 .map(PrintedSerial::legible)
                                 .orElseGet(() -> codes.code(index).value());
                         String shortLabel = codes.isGuessable() ? label : PartSource.shortened(label);

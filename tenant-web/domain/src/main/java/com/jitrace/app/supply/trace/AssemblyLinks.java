@@ -26,11 +26,19 @@ import java.util.stream.Stream;
 public class AssemblyLinks {
     private final Databases databases;
     private final BatchOwnerRepository batchOwnerRepository;
+    private final MaterialRepository materialRepository;
+    private final PartQueries partQueries;
 
     @Inject
-    AssemblyLinks(Databases databases, BatchOwnerRepository batchOwnerRepository) {
+    AssemblyLinks(
+            Databases databases,
+            BatchOwnerRepository batchOwnerRepository,
+            MaterialRepository materialRepository,
+            PartQueries partQueries) {
         this.databases = databases;
         this.batchOwnerRepository = batchOwnerRepository;
+        this.materialRepository = materialRepository;
+        this.partQueries = partQueries;
     }
 
     /** What is or was built into these items. */
@@ -43,11 +51,7 @@ public class AssemblyLinks {
             for (StockEvent event : genealogy.countedInto(items.ref(), items.span(), foundMax)) {
                 PartUse.Deed in =
                         new PartUse.Deed(event.leafIndex(), event.author(), event.blockTime(), event.region());
-                found.add(new Walk.Counted(
-                        event.lot(),
-                        event.flow().qty(),
-                        new MaterialRepository(genealogy.session()).ofLot(event.lot()),
-                        in));
+                found.add(new Walk.Counted(event.lot(), event.flow().qty(), materialRepository.ofLot(event.lot()), in));
             }
             return found;
         });
@@ -71,9 +75,8 @@ public class AssemblyLinks {
         }
         List<List<Walk.Found>> found = new ArrayList<>(
                 Stream.<List<Walk.Found>>generate(List::of).limit(level.size()).toList());
-        byBrand.forEach((brand, places) -> brand.ifPresent(owner -> databases.of(owner, session -> {
-            PartQueries genealogy = new PartQueries(session);
-            places.forEach(place -> found.set(place, question.apply(genealogy, level.get(place))));
+        byBrand.forEach((brand, places) -> brand.ifPresent(owner -> databases.inTransaction(owner, () -> {
+            places.forEach(place -> found.set(place, question.apply(partQueries, level.get(place))));
             return true;
         })));
         return found;

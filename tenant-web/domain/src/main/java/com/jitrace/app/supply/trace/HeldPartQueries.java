@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.supply.hold.PartHold;
-import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.supply.hold.PartHoldRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
@@ -23,41 +23,47 @@ class HeldPartQueries {
 
     private final Session session;
     private final ReadModelQueries readModelQueries;
+    private final PartHoldRepository partHoldRepository;
+    private final PartQueries partQueries;
 
     @Inject
-    HeldPartQueries(Session session, ReadModelQueries readModelQueries) {
+    HeldPartQueries(
+            Session session,
+            ReadModelQueries readModelQueries,
+            PartHoldRepository partHoldRepository,
+            PartQueries partQueries) {
         this.session = session;
         this.readModelQueries = readModelQueries;
+        this.partHoldRepository = partHoldRepository;
+        this.partQueries = partQueries;
     }
 
     Pieces held() {
         return Pieces.of(
-                new PartHoldRepository(session).allInForce().stream().flatMap(this::items).toList());
+                partHoldRepository.allInForce().stream().flatMap(this::items).toList());
     }
 
     private Stream<Pieces.Stretch> items(PartHold.Target hold) {
         if (hold.scope().equals(PartHold.LOT)) {
-            return new PartQueries(session)
-                    .itemsOf(hold.target()).stream()
-                            .map(row -> new Pieces.Stretch(row.ref(), row.run().span()));
+            return partQueries.itemsOf(hold.target()).stream()
+                    .map(row -> new Pieces.Stretch(row.ref(), row.run().span()));
         }
-        return Run.within(readModelQueries.runs(session, hold.target(), hold.first(), hold.last()), hold.first(), hold.last())
+        return Run.within(readModelQueries.runs(hold.target(), hold.first(), hold.last()), hold.first(), hold.last())
                 .stream()
                 .filter(run -> !NOT_IN_STORE.contains(run.state().status()))
                 .map(run -> new Pieces.Stretch(hold.target(), run.span()));
     }
 
     ItemState state(ItemName item) {
-        return readModelQueries.state(session, item.batch(), item.index());
+        return readModelQueries.state(item.batch(), item.index());
     }
 
     /** The item that this one is built into, like 7F3KQ/12; or "". */
     String around(ItemName item) {
-        return new PartQueries(session)
-                .usesOf(item.batch(), new Run.Span(item.index(), item.index()), Trace.NODES_MAX).stream()
-                        .filter(PartUse::inside)
-                        .map(use -> use.parentRef() + "/" + use.parentIndex())
-                        .findFirst()
-                        .orElse("");
+        return partQueries.usesOf(item.batch(), new Run.Span(item.index(), item.index()), Trace.NODES_MAX).stream()
+                .filter(PartUse::inside)
+                .map(use -> use.parentRef() + "/" + use.parentIndex())
+                .findFirst()
+                .orElse("");
     }
 }

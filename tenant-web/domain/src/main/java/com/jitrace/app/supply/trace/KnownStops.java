@@ -6,6 +6,8 @@ import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,7 +17,6 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.hibernate.Session;
 
 /**
  * Reads what an organisation may see of many stops of a trace, each by its first item. Neighbouring stops of a batch are read together, so that a
@@ -29,30 +30,14 @@ final class KnownStops {
     record Told(ItemState state, String maker, int records, String lot) {}
 
     private final ReadModelQueries readModelQueries;
-    private final Session session;
+
+    private final PartRepository partRepository;
     /** By batch and index, for example {@code 7F3KQ/12}. */
     private final Map<String, Told> told = new HashMap<>();
 
-    private KnownStops(ReadModelQueries readModelQueries, Session session) {
+    private KnownStops(PartRepository partRepository, ReadModelQueries readModelQueries) {
+        this.partRepository = partRepository;
         this.readModelQueries = readModelQueries;
-        this.session = session;
-    }
-
-    /** The visible stops; those that this organisation may not see are left out. */
-    static Map<Origin.Stretch, Told> read(ReadModelQueries readModelQueries, Session session, Collection<Origin.Stretch> stops) {
-        KnownStops known = new KnownStops(readModelQueries, session);
-        Map<String, SortedSet<Integer>> firsts = new TreeMap<>();
-        stops.forEach(stop -> firsts.computeIfAbsent(stop.ref(), ref -> new TreeSet<>())
-                .add(stop.span().first()));
-        firsts.forEach((ref, indexes) -> sideBySide(indexes).forEach(some -> known.read(ref, some)));
-        Map<Origin.Stretch, Told> told = new HashMap<>();
-        for (Origin.Stretch stop : stops) {
-            Told one = known.told.get(place(stop.ref(), stop.span().first()));
-            if (one != null) {
-                told.put(stop, one);
-            }
-        }
-        return told;
     }
 
     private static String place(String ref, int index) {
@@ -75,9 +60,9 @@ final class KnownStops {
     /** @param indexes ascending */
     private void read(String ref, List<Integer> indexes) {
         Run.Span span = new Run.Span(indexes.get(0), indexes.get(indexes.size() - 1));
-        List<Run> runs = readModelQueries.runs(session, ref, span.first(), span.last());
-        List<ItemEvent> makings = readModelQueries.makings(session, ref, span);
-        List<StoredRecord> records = new PartRepository(session).records(ref, span.first(), span.last());
+        List<Run> runs = readModelQueries.runs(ref, span.first(), span.last());
+        List<ItemEvent> makings = readModelQueries.makings(ref, span);
+        List<StoredRecord> records = partRepository.records(ref, span.first(), span.last());
         for (int index : indexes) {
             runs.stream()
                     .filter(run -> run.first() <= index && index <= run.last())
@@ -103,7 +88,7 @@ final class KnownStops {
                 ? (int) records.stream()
                         .filter(record -> record.first() <= index && index <= record.last())
                         .count()
-                : new PartRepository(session).records(ref, index).size();
+                : partRepository.records(ref, index).size();
     }
 
     private static String lot(List<StoredRecord> records, int index) {
@@ -112,5 +97,33 @@ final class KnownStops {
                 .map(StoredRecord::lot)
                 .findFirst()
                 .orElse("");
+    }
+
+    /** Holds what each {@link KnownStops} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final PartRepository partRepository;
+
+        @Inject
+        Factory(PartRepository partRepository) {
+            this.partRepository = partRepository;
+        }
+
+        /** The visible stops; those that this organisation may not see are left out. */
+        Map<Origin.Stretch, Told> read(ReadModelQueries readModelQueries, Collection<Origin.Stretch> stops) {
+            KnownStops known = new KnownStops(partRepository, readModelQueries);
+            Map<String, SortedSet<Integer>> firsts = new TreeMap<>();
+            stops.forEach(stop -> firsts.computeIfAbsent(stop.ref(), ref -> new TreeSet<>())
+                    .add(stop.span().first()));
+            firsts.forEach((ref, indexes) -> sideBySide(indexes).forEach(some -> known.read(ref, some)));
+            Map<Origin.Stretch, Told> told = new HashMap<>();
+            for (Origin.Stretch stop : stops) {
+                Told one = known.told.get(place(stop.ref(), stop.span().first()));
+                if (one != null) {
+                    told.put(stop, one);
+                }
+            }
+            return told;
+        }
     }
 }

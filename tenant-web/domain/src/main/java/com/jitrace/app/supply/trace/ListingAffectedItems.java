@@ -3,6 +3,7 @@ package com.jitrace.app.supply.trace;
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -42,6 +43,7 @@ public class ListingAffectedItems {
     private final CodeLookup codeLookup;
     private final Catalogue catalogue;
     private final NamingParties parties;
+    private final LotRepository lotRepository;
 
     @Inject
     ListingAffectedItems(
@@ -50,13 +52,15 @@ public class ListingAffectedItems {
             ReadModelQueries readModelQueries,
             CodeLookup codeLookup,
             Catalogue catalogue,
-            NamingParties parties) {
+            NamingParties parties,
+            LotRepository lotRepository) {
         this.unitOfWork = unitOfWork;
         this.whereUsed = whereUsed;
         this.readModelQueries = readModelQueries;
         this.codeLookup = codeLookup;
         this.catalogue = catalogue;
         this.parties = parties;
+        this.lotRepository = lotRepository;
     }
 
     /** Empty if the search stopped at its limit, because a part of the list would look like all of it. */
@@ -104,16 +108,14 @@ public class ListingAffectedItems {
     }
 
     private List<Run> visibleRuns(String ref, int first, int last) {
-        return unitOfWork
-                .inOwnDatabase(session -> Run.within(readModelQueries.runs(session, ref, first, last), first, last))
-                .stream()
+        return unitOfWork.inTransaction(() -> Run.within(readModelQueries.runs(ref, first, last), first, last)).stream()
                 .filter(run -> !run.state().status().isEmpty())
                 .toList();
     }
 
     private String label(String lot) {
         return unitOfWork
-                .inOwnDatabase(session -> Optional.ofNullable(session.find(ProductionLot.class, lot)))
+                .inTransaction(() -> lotRepository.findProductionLot(lot))
                 .map(ProductionLot::label)
                 .orElse("");
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -14,13 +14,15 @@ import java.util.Optional;
 public class NamingParties {
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
-    private final Partners partners;
+
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
-    NamingParties(UnitOfWork unitOfWork, Organisations organisations, Partners partners) {
+    NamingParties(UnitOfWork unitOfWork, Organisations organisations, PartnershipRepository partnershipRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
-        this.partners = partners;
+
+        this.partnershipRepository = partnershipRepository;
     }
 
     /** The own name, a brand's public name, a partner's name, or the beginning of the party's id. */
@@ -33,7 +35,7 @@ public class NamingParties {
         return party.filter(known -> known.organisation().equals(known.tenant()))
                 .flatMap(known -> organisations.find(known.organisation()))
                 .map(Organisation::name)
-                .or(() -> unitOfWork.inOwnDatabase(session -> partners.name(session, id)))
+                .or(() -> unitOfWork.inTransaction(() -> partnershipRepository.nameOf(id)))
                 .orElseGet(() -> id.substring(0, Math.min(8, id.length())));
     }
 }

@@ -21,19 +21,26 @@ public class NamingProducts {
     private final CodeLookup codeLookup;
     private final Catalogue catalogue;
     private final CurrentUser user;
+    private final RunRepository runRepository;
 
     @Inject
-    NamingProducts(Databases databases, CodeLookup codeLookup, Catalogue catalogue, CurrentUser user) {
+    NamingProducts(
+            Databases databases,
+            CodeLookup codeLookup,
+            Catalogue catalogue,
+            CurrentUser user,
+            RunRepository runRepository) {
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.catalogue = catalogue;
         this.user = user;
+        this.runRepository = runRepository;
     }
 
     /** The name of a batch's product; empty when this organisation may not see any of its items. */
     public Optional<String> find(String ref) {
         OrganisationId self = user.required().organisation();
-        boolean told = databases.of(self, session -> new RunRepository(session).knowsItemsOf(ref));
+        boolean told = databases.inTransaction(self, () -> runRepository.knowsItemsOf(ref));
         return told
                 ? codeLookup
                         .findBatch(ref)

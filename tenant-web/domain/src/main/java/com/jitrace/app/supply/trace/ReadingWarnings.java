@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.hibernate.Session;
 
 /** Counts the recalled, held and used items among the stops of a trace, as far as the organisation was told. */
 @ApplicationScoped
@@ -28,27 +27,38 @@ public class ReadingWarnings {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final CurrentUser user;
+    private final BlockedParts.Factory blockedPartsFactory;
+    private final TraceQueries traceQueries;
+    private final PartQueries partQueries;
 
     @Inject
-    ReadingWarnings(Databases databases, ReadModelQueries readModelQueries, CurrentUser user) {
+    ReadingWarnings(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            CurrentUser user,
+            BlockedParts.Factory blockedPartsFactory,
+            TraceQueries traceQueries,
+            PartQueries partQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.user = user;
+        this.blockedPartsFactory = blockedPartsFactory;
+        this.traceQueries = traceQueries;
+        this.partQueries = partQueries;
     }
 
     /** By the id of the stop; stops without a warning may be left out. */
     public Map<Integer, Warning> of(Trace trace) {
-        return databases.of(user.required().organisation(), session -> {
-            session.setDefaultReadOnly(true);
-            BlockedParts blocked = new BlockedParts(session, readModelQueries);
+        return databases.inTransaction(user.required().organisation(), () -> {
+            traceQueries.readOnly();
+            BlockedParts blocked = blockedPartsFactory.create(readModelQueries);
             Map<Integer, Warning> warnings = new HashMap<>();
-            Map<String, BitSet> used = usedByBatch(session, trace);
+            Map<String, BitSet> used = usedByBatch(trace);
             for (Node node : trace.nodes()) {
                 if (node.content() instanceof Node.Items stop) {
                     warnings.put(
                             node.id(),
                             of(
-                                    session,
                                     blocked,
                                     stop,
                                     Objects.requireNonNull(used.get(stop.items().ref()))));
@@ -59,7 +69,7 @@ public class ReadingWarnings {
     }
 
     /** One query for all stops of a batch. */
-    private static Map<String, BitSet> usedByBatch(Session session, Trace trace) {
+    private Map<String, BitSet> usedByBatch(Trace trace) {
         Map<String, Run.Span> hulls = new HashMap<>();
         for (Node node : trace.nodes()) {
             if (node.content() instanceof Node.Items stop) {
@@ -71,18 +81,18 @@ public class ReadingWarnings {
             }
         }
         Map<String, BitSet> used = new HashMap<>();
-        hulls.forEach((ref, hull) -> used.put(ref, new PartQueries(session).used(ref, hull)));
+        hulls.forEach((ref, hull) -> used.put(ref, partQueries.used(ref, hull)));
         return used;
     }
 
-    private Warning of(Session session, BlockedParts blocked, Node.Items stop, BitSet used) {
+    private Warning of(BlockedParts blocked, Node.Items stop, BitSet used) {
         String ref = stop.items().ref();
         Run.Span span = stop.items().span();
         String product =
-                readModelQueries.batch(session, ref).map(CertifiedBatch::productId).orElse("");
+                readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
         List<Run> runs = stop.count() == 1 || !blocked.mayConcern(product, ref)
                 ? List.of(new Run(span.first(), span.last(), stop.state()))
-                : Run.within(readModelQueries.runs(session, ref, span.first(), span.last()), span.first(), span.last());
+                : Run.within(readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last());
         return new Warning(
                 runs.stream()
                         .mapToLong(run -> blocked.recalled(product, ref, run).cardinality())

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.hibernate.Session;
 
 /**
  * The states of a range of items, counted by group.
@@ -41,11 +40,11 @@ public record Standings(List<Standing> all) {
         return state.status().equals(ItemState.SOLD) && !state.region().isEmpty() ? state.region() : state.place();
     }
 
-    static Standings read(Session session, Origin.Stretch items) {
+    static Standings read(RunRepository runRepository, Origin.Stretch items) {
         Map<Standing, Long> counted = new LinkedHashMap<>();
         long told = 0;
         for (Map.Entry<ItemState, Long> group :
-                new RunRepository(session).countByState(items.ref(), items.span()).entrySet()) {
+                runRepository.countByState(items.ref(), items.span()).entrySet()) {
             ItemState state = group.getKey();
             long count = group.getValue();
             counted.merge(

@@ -2,16 +2,17 @@ package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
-import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RunRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Reads what an organisation's database says of traced goods; stops that it may not see are sealed. */
 @ApplicationScoped
@@ -29,46 +29,64 @@ class TraceReader {
     private final Catalogue catalogue;
     private final CodeLookup codeLookup;
     private final LotRepository lotRepository;
+    private final ProductRepository productRepository;
+    private final KnownStops.Factory knownStopsFactory;
+    private final TraceQueries traceQueries;
+    private final PartQueries partQueries;
+    private final RunRepository runRepository;
 
     @Inject
-    TraceReader(Databases databases, ReadModelQueries readModelQueries, Catalogue catalogue, CodeLookup codeLookup, LotRepository lotRepository) {
+    TraceReader(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            Catalogue catalogue,
+            CodeLookup codeLookup,
+            LotRepository lotRepository,
+            ProductRepository productRepository,
+            KnownStops.Factory knownStopsFactory,
+            TraceQueries traceQueries,
+            PartQueries partQueries,
+            RunRepository runRepository) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.catalogue = catalogue;
         this.codeLookup = codeLookup;
         this.lotRepository = lotRepository;
+        this.productRepository = productRepository;
+        this.knownStopsFactory = knownStopsFactory;
+        this.traceQueries = traceQueries;
+        this.partQueries = partQueries;
+        this.runRepository = runRepository;
     }
 
     /** The journey of the first of these items. */
     List<ItemEvent> journey(OrganisationId self, Origin.Stretch items) {
-        return databases.of(
-                self,
-                session -> readModelQueries.journey(session, items.ref(), items.span().first()));
+        return databases.inTransaction(
+                self, () -> readModelQueries.journey(items.ref(), items.span().first()));
     }
 
     /** The items whose codes this brand issued. */
     List<Origin.Stretch> issuedBy(OrganisationId brand, List<Origin.Stretch> items) {
-        return databases.of(
+        return databases.inTransaction(
                 brand,
-                session -> items.stream()
-                        .filter(some -> readModelQueries.batch(session, some.ref()).isPresent())
+                () -> items.stream()
+                        .filter(some -> readModelQueries.batch(some.ref()).isPresent())
                         .toList());
     }
 
     Trace trace(OrganisationId self, Origin origin, Walk.Neighbours neighbours) {
         Walk walk = Walk.from(origin.items(), neighbours, Trace.NODES_MAX);
         Map<Origin.Stretch, KnownStops.Told> told =
-                databases.of(self, session -> KnownStops.read(readModelQueries, session, stops(walk)));
+                databases.inTransaction(self, () -> knownStopsFactory.read(readModelQueries, stops(walk)));
         Map<String, String> names =
                 names(told.keySet().stream().map(Origin.Stretch::ref).distinct().toList());
-        return databases.of(self, session -> {
+        return databases.inTransaction(self, () -> {
             List<Node> nodes = new ArrayList<>();
             for (Walk.Step step : walk.steps()) {
                 if (step.found() instanceof Walk.Near near) {
                     KnownStops.Told one = told.get(near.items());
-                    Node.Content content = one == null
-                            ? new Node.Sealed(near.items().count())
-                            : items(session, near.items(), one, names);
+                    Node.Content content =
+                            one == null ? new Node.Sealed(near.items().count()) : items(near.items(), one, names);
                     nodes.add(new Node(nodes.size(), step.before(), step.depth(), content, near.in(), near.out()));
                 } else {
                     Walk.Counted counted = (Walk.Counted) step.found();
@@ -76,7 +94,7 @@ class TraceReader {
                             nodes.size(),
                             step.before(),
                             step.depth(),
-                            pieces(session, counted),
+                            pieces(counted),
                             counted.in(),
                             PartUse.Deed.UNTOLD));
                 }
@@ -107,49 +125,35 @@ class TraceReader {
         return names;
     }
 
-    private Node.Content items(Session session, Origin.Stretch items, KnownStops.Told told, Map<String, String> names) {
+    private Node.Content items(Origin.Stretch items, KnownStops.Told told, Map<String, String> names) {
         String lot = told.state().lot();
         return new Node.Items(
                 items,
                 names.getOrDefault(items.ref(), ""),
                 told.state(),
-                items.count() == 1 ? Standings.of(told.state(), 1) : Standings.read(session, items),
+                items.count() == 1 ? Standings.of(told.state(), 1) : Standings.read(runRepository, items),
                 told.maker(),
-                lot.isEmpty() ? recordedLots(session, items, told) : label(session, lot),
+                lot.isEmpty() ? traceQueries.recordedLots(items, told) : label(lot),
                 told.records());
     }
 
-    /** The lots that the makers' records name; neighbouring parts may be of several. */
-    private static String recordedLots(Session session, Origin.Stretch items, KnownStops.Told told) {
-        return items.count() == 1 || told.records() == 0
-                ? told.lot()
-                : String.join(
-                        ", ",
-                        Sql.of(
-                                        "SELECT DISTINCT lot FROM part_record WHERE ref = ? AND first_index <= ? AND last_index >= ? AND lot <> '' ORDER BY lot",
-                                        items.ref(),
-                                        items.span().last(),
-                                        items.span().first())
-                                .texts(session));
-    }
+    private Node.Content pieces(Walk.Counted counted) {
 
-    private Node.Content pieces(Session session, Walk.Counted counted) {
-        PartQueries genealogy = new PartQueries(session);
-        Optional<CertifiedLot> lot = genealogy.lot(counted.lot());
-        if (lot.isEmpty() && genealogy.flowsOf(counted.lot(), 1).isEmpty()) {
+        Optional<CertifiedLot> lot = partQueries.lot(counted.lot());
+        if (lot.isEmpty() && partQueries.flowsOf(counted.lot(), 1).isEmpty()) {
             return new Node.Sealed(counted.unit().whole(counted.pieces()));
         }
-        String product = lot.flatMap(known -> catalogue.find(session, known.productId()))
+        String product = lot.flatMap(known -> productRepository.find(known.productId()))
                 .map(Product::name)
                 .orElse("");
         return new Node.Pieces(
-                label(session, counted.lot()),
+                label(counted.lot()),
                 product,
                 counted.unit().whole(counted.pieces()),
                 counted.unit().amount(counted.pieces()));
     }
 
-    private String label(Session session, String lot) {
-        return lotRepository.label(session, lot).orElse(lot);
+    private String label(String lot) {
+        return lotRepository.label(lot).orElse(lot);
     }
 }

@@ -11,9 +11,9 @@ import com.jitrace.app.supply.link.SupplyShipmentRepository;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.text.ItemNumbers;
@@ -39,13 +39,29 @@ class TraceStartResolver {
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
     private final LotRepository lotRepository;
+    private final Session session;
+    private final SupplyShipmentRepository supplyShipmentRepository;
+    private final PartRepository partRepository;
+    private final PartQueries partQueries;
 
     @Inject
-    TraceStartResolver(Databases databases, CodeLookup codeLookup, ReadModelQueries readModelQueries, LotRepository lotRepository) {
+    TraceStartResolver(
+            Databases databases,
+            CodeLookup codeLookup,
+            ReadModelQueries readModelQueries,
+            LotRepository lotRepository,
+            Session session,
+            SupplyShipmentRepository supplyShipmentRepository,
+            PartRepository partRepository,
+            PartQueries partQueries) {
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
         this.lotRepository = lotRepository;
+        this.session = session;
+        this.supplyShipmentRepository = supplyShipmentRepository;
+        this.partRepository = partRepository;
+        this.partQueries = partQueries;
     }
 
     /**
@@ -60,68 +76,65 @@ class TraceStartResolver {
         Optional<IssuedItem> located = codeLookup.read(self, text).flatMap(codeLookup::locate);
         // a short serial can equal the label of a lot, which must not be hidden from a trace
         boolean mayBeLot = LabelText.code(text).isEmpty();
-        return databases.of(
+        return databases.inTransaction(
                 self,
-                session -> located.flatMap(item -> (mayBeLot ? lot(session, text) : Optional.<Origin>empty())
-                                .or(() -> item(session, item.ref(), item.index())))
-                        .or(() -> named(session, text))
-                        .or(() -> batch(session, text))
-                        .or(() -> lot(session, text))
-                        .or(() -> recorded(session, text))
-                        .or(() -> numbered(session, text)));
+                () -> located.flatMap(item -> (mayBeLot ? lot(text) : Optional.<Origin>empty())
+                                .or(() -> item(item.ref(), item.index())))
+                        .or(() -> named(text))
+                        .or(() -> batch(text))
+                        .or(() -> lot(text))
+                        .or(() -> recorded(text))
+                        .or(() -> numbered(text)));
     }
 
-    private Optional<Origin> named(Session session, String text) {
+    private Optional<Origin> named(String text) {
         Matcher name = NAME.matcher(text);
-        return name.matches() ? item(session, name.group(1), Integer.parseInt(name.group(2))) : Optional.empty();
+        return name.matches() ? item(name.group(1), Integer.parseInt(name.group(2))) : Optional.empty();
     }
 
     /** Tried last, because a lot can be called "SEALS 7". */
-    private Optional<Origin> numbered(Session session, String text) {
-        return ItemNumbers.read(text).flatMap(some -> ofNumbers(session, text, some));
+    private Optional<Origin> numbered(String text) {
+        return ItemNumbers.read(text).flatMap(some -> ofNumbers(text, some));
     }
 
-    private Optional<Origin> ofNumbers(Session session, String title, ItemNumbers some) {
+    private Optional<Origin> ofNumbers(String title, ItemNumbers some) {
         return some.isOne()
-                ? item(session, some.ref(), some.first())
-                : visible(
-                        session,
-                        title,
-                        List.of(new Origin.Stretch(some.ref(), new Run.Span(some.first(), some.last()))));
+                ? item(some.ref(), some.first())
+                : visible(title, List.of(new Origin.Stretch(some.ref(), new Run.Span(some.first(), some.last()))));
     }
 
-    private Optional<Origin> item(Session session, String ref, int index) {
-        ItemState state = readModelQueries.state(session, ref, index);
+    private Optional<Origin> item(String ref, int index) {
+        ItemState state = readModelQueries.state(ref, index);
         return state.status().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Origin(
                         ref + "/" + index, "", List.of(new Origin.Stretch(ref, new Run.Span(index, index)))));
     }
 
-    private Optional<Origin> batch(Session session, String text) {
+    private Optional<Origin> batch(String text) {
         if (!BATCH.matcher(text).matches()) {
             return Optional.empty();
         }
-        return readModelQueries.batch(session, text).map(batch -> new Origin(text, "", List.of(whole(batch))));
+        return readModelQueries.batch(text).map(batch -> new Origin(text, "", List.of(whole(batch))));
     }
 
     private static Origin.Stretch whole(CertifiedBatch batch) {
         return new Origin.Stretch(batch.ref(), new Run.Span(0, batch.count() - 1));
     }
 
-    private Optional<Origin> lot(Session session, String text) {
+    private Optional<Origin> lot(String text) {
         List<String> ids = LOT.matcher(text).matches()
                 ? List.of(text)
-                : lotRepository.labelled(session, text).stream().map(ProductionLot::id).toList();
-        PartQueries genealogy = new PartQueries(session);
+                : lotRepository.labelled(text).stream().map(ProductionLot::id).toList();
+
         List<Origin.Stretch> items = new ArrayList<>();
         List<String> used = new ArrayList<>();
         boolean counted = false;
         for (String id : ids) {
-            List<ItemRun> rows = genealogy.itemsOf(id);
+            List<ItemRun> rows = partQueries.itemsOf(id);
             rows.forEach(
                     row -> join(items, new Origin.Stretch(row.ref(), row.run().span())));
-            boolean flows = !genealogy.flowsOf(id, 1).isEmpty();
+            boolean flows = !partQueries.flowsOf(id, 1).isEmpty();
             counted |= flows;
             if (flows || !rows.isEmpty()) {
                 used.add(id);
@@ -136,10 +149,10 @@ class TraceStartResolver {
         return used.isEmpty() || counted ? Optional.empty() : Optional.of(new Origin(text, "", items));
     }
 
-    private Optional<Origin> recorded(Session session, String text) {
-        List<StoredRecord> all = new PartRepository(session).numbered(text);
+    private Optional<Origin> recorded(String text) {
+        List<StoredRecord> all = partRepository.numbered(text);
         // a distributor knows the maker's lot only from the records of stand-ins
-        List<StoredRecord> records = Optional.of(new SupplyShipmentRepository(session).withoutStandIns(all))
+        List<StoredRecord> records = Optional.of(supplyShipmentRepository.withoutStandIns(all))
                 .filter(own -> !own.isEmpty())
                 .orElse(all);
         long lots = records.stream()
@@ -151,14 +164,14 @@ class TraceStartResolver {
                 join(numbered, new Origin.Stretch(record.ref(), new Run.Span(record.first(), record.last()))));
         // each query would look through the thousands of records of a lot for changes
         records.forEach(session::detach);
-        return lots == 1 ? visible(session, text, numbered) : Optional.empty();
+        return lots == 1 ? visible(text, numbered) : Optional.empty();
     }
 
-    private Optional<Origin> visible(Session session, String title, List<Origin.Stretch> named) {
+    private Optional<Origin> visible(String title, List<Origin.Stretch> named) {
         List<Origin.Stretch> items = new ArrayList<>();
         for (Origin.Stretch some : named) {
             Run.Span span = some.span();
-            Run.within(readModelQueries.runs(session, some.ref(), span.first(), span.last()), span.first(), span.last()).stream()
+            Run.within(readModelQueries.runs(some.ref(), span.first(), span.last()), span.first(), span.last()).stream()
                     .filter(run -> !run.state().status().isEmpty())
                     .forEach(run -> join(items, new Origin.Stretch(some.ref(), run.span())));
         }

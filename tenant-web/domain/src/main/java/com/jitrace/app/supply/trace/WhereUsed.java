@@ -1,14 +1,14 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.lot.MaterialRepository;
+import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.CountedStock;
-import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,7 +21,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Finds every item that now contains some goods, level by level. Items are kept as bit sets, so that a million of them need a few megabytes. */
 @ApplicationScoped
@@ -87,12 +86,21 @@ public class WhereUsed {
     private final Databases databases;
     private final BatchOwnerRepository batchOwnerRepository;
     private final ReadModelQueries readModelQueries;
+    private final MaterialRepository materialRepository;
+    private final PartQueries partQueries;
 
     @Inject
-    WhereUsed(Databases databases, BatchOwnerRepository batchOwnerRepository, ReadModelQueries readModelQueries) {
+    WhereUsed(
+            Databases databases,
+            BatchOwnerRepository batchOwnerRepository,
+            ReadModelQueries readModelQueries,
+            MaterialRepository materialRepository,
+            PartQueries partQueries) {
         this.databases = databases;
         this.batchOwnerRepository = batchOwnerRepository;
         this.readModelQueries = readModelQueries;
+        this.materialRepository = materialRepository;
+        this.partQueries = partQueries;
     }
 
     /** The items that now contain something of the origin, at any depth. */
@@ -148,13 +156,13 @@ public class WhereUsed {
         Map<String, Items> byParty = new TreeMap<>();
         Function<String, Items> itemsOf = party -> byParty.computeIfAbsent(party, first -> new Items());
         Items sold = new Items();
-        all.byRef.forEach((ref, bits) -> databases.of(brand, session -> {
+        all.byRef.forEach((ref, bits) -> databases.inTransaction(brand, () -> {
             Run.Span span = new Run.Span(bits.nextSetBit(0), bits.length() - 1);
-            new PartQueries(session)
+            partQueries
                     .fittings(ref, span)
                     .forEach(
                             fitted -> itemsOf.apply(fitted.party()).addAmong(ref, bits, fitted.first(), fitted.last()));
-            readModelQueries.standings(session, ref, bits, (first, last, status, custodian, addressee) -> {
+            readModelQueries.standings(ref, bits, (first, last, status, custodian, addressee) -> {
                 if (status.equals(ItemState.SOLD)) {
                     sold.addAmong(ref, bits, first, last);
                 } else if (status.equals(ItemState.RELEASED)) {
@@ -174,13 +182,12 @@ public class WhereUsed {
     }
 
     private List<String> holders(OrganisationId self, String lot) {
-        return databases.of(
+        return databases.inTransaction(
                 self,
-                session -> new PartQueries(session)
-                        .stockOf(lot, STOCK_ROWS_MAX).stream()
-                                .map(CountedStock::holder)
-                                .filter(holder -> holder.contains("/"))
-                                .toList());
+                () -> partQueries.stockOf(lot, STOCK_ROWS_MAX).stream()
+                        .map(CountedStock::holder)
+                        .filter(holder -> holder.contains("/"))
+                        .toList());
     }
 
     /** The items that directly contain these now. */
@@ -188,8 +195,8 @@ public class WhereUsed {
         Items above = new Items();
         level.byRef.forEach((ref, bits) -> batchOwnerRepository
                 .owner(ref)
-                .ifPresent(owner -> databases.of(owner, session -> {
-                    new PartQueries(session).insideNow(ref, bits, (first, last, parentRef, parentIndex) -> {
+                .ifPresent(owner -> databases.inTransaction(owner, () -> {
+                    partQueries.insideNow(ref, bits, (first, last, parentRef, parentIndex) -> {
                         int hit = bits.nextSetBit(first);
                         if (hit >= 0 && hit <= last) {
                             above.add(parentRef, parentIndex, parentIndex);
@@ -203,7 +210,7 @@ public class WhereUsed {
     /** The numbers of these items by state and holder, as far as this organisation may see them. */
     ImpactSummary reach(OrganisationId self, Origin origin) {
         Found found = of(self, origin);
-        return databases.of(self, session -> {
+        return databases.inTransaction(self, () -> {
             Map<String, Long> byStatus = new TreeMap<>();
             Map<String, Long> held = new TreeMap<>();
             Map<String, Long> byBatch = new TreeMap<>();
@@ -211,7 +218,7 @@ public class WhereUsed {
             long[] told = {0};
             found.items().byRef.forEach((ref, bits) -> {
                 int end = bits.length() - 1;
-                readModelQueries.standings(session, ref, bits, (first, last, status, custodian, addressee) -> {
+                readModelQueries.standings(ref, bits, (first, last, status, custodian, addressee) -> {
                     int hit = bits.nextSetBit(first);
                     if (hit < 0 || hit > last || status.isEmpty()) {
                         return;
@@ -236,20 +243,19 @@ public class WhereUsed {
                     onTheWay[0],
                     held,
                     items - told[0],
-                    stock(session, origin.lot()),
+                    stock(origin.lot()),
                     found.cut(),
-                    origin.lot().isEmpty() ? MaterialUnit.PIECE : new MaterialRepository(session).ofLot(origin.lot()),
+                    origin.lot().isEmpty() ? MaterialUnit.PIECE : materialRepository.ofLot(origin.lot()),
                     byBatch);
         });
     }
 
-    private static Map<String, Long> stock(Session session, String lot) {
+    private Map<String, Long> stock(String lot) {
         Map<String, Long> stock = new TreeMap<>();
         if (!lot.isEmpty()) {
-            new PartQueries(session)
-                    .stockOf(lot, STOCK_ROWS_MAX).stream()
-                            .filter(some -> !some.holder().contains("/"))
-                            .forEach(some -> stock.merge(some.holder(), some.qty(), Long::sum));
+            partQueries.stockOf(lot, STOCK_ROWS_MAX).stream()
+                    .filter(some -> !some.holder().contains("/"))
+                    .forEach(some -> stock.merge(some.holder(), some.qty(), Long::sum));
         }
         return stock;
     }

@@ -1,11 +1,9 @@
 package com.jitrace.app.sync.chainstatus;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.Limits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** The version of the rules that all nodes of the network know; the operators raise it after an upgrade (docs/spec/entries.md). */
 public record ChainRules(int version) {
@@ -25,15 +23,6 @@ public record ChainRules(int version) {
             throw new IllegalArgumentException("JITRACE_CHAIN_RULES is 1 to " + NEWEST.version + ", not " + setting);
         }
         return new ChainRules(Integer.parseInt(setting.strip()));
-    }
-
-    /** The rules when no setting names them. A lone node waits for no other, so it raises them, and they stay raised when others join. */
-    public static ChainRules stored(Session control, Map<String, Integer> rulesOfPeers) {
-        if (rulesOfPeers.isEmpty()) {
-            Sql.of("UPDATE first_rules SET version = GREATEST(version, ?)", NEWEST.version)
-                    .execute(control);
-        }
-        return new ChainRules((int) Sql.of("SELECT version FROM first_rules").number(control));
     }
 
     /** Empty if these are the newest rules; otherwise the nodes that must be upgraded before they are raised, which may be none. */

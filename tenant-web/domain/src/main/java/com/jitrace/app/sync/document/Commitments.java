@@ -6,26 +6,26 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
-import org.hibernate.Session;
 
 /** Creates salted commitments for the chain and stores what opens them, in the caller's transaction. */
 @ApplicationScoped
 public class Commitments {
     private final Clock clock;
     private final RandomGenerator random;
+    private final OpeningRepository openingRepository;
 
     @Inject
-    Commitments(Clock clock, RandomGenerator random) {
+    Commitments(Clock clock, RandomGenerator random, OpeningRepository openingRepository) {
         this.clock = clock;
         this.random = random;
+        this.openingRepository = openingRepository;
     }
 
     /** Commits to a value: stores its salt and content, and returns the commitment for the chain. */
-    public String createCommitment(Session session, CanonicalJson value) {
+    public String createCommitment(CanonicalJson value) {
         Opening opening = commitTo(value);
-        Opening.insertMissing(session, List.of(opening));
+        openingRepository.insertMissing(List.of(opening));
         return opening.commitment();
     }
 
@@ -41,16 +41,12 @@ public class Commitments {
         return new Opening(commitment, salt, value.toString(), clock.millis());
     }
 
-    /** Salt and content of a commitment, unless they were erased. */
-    public Optional<Opening> opening(Session session, String commitment) {
-        return Optional.ofNullable(session.find(Opening.class, commitment));
-    }
-
     /** A text field of the committed value; "" when there is no commitment or its opening was erased. */
-    public String openedText(Session session, String commitment, String field) {
+    public String openedText(String commitment, String field) {
         return commitment.isEmpty()
                 ? ""
-                : opening(session, commitment)
+                : openingRepository
+                        .find(commitment)
                         .map(opening -> opening.text(field))
                         .orElse("");
     }

@@ -14,14 +14,16 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class DocumentRepository {
     private final Clock clock;
+    private final Session session;
 
     @Inject
-    DocumentRepository(Clock clock) {
+    DocumentRepository(Clock clock, Session session) {
         this.clock = clock;
+        this.session = session;
     }
 
     /** Stores a document and returns its SHA-256 for the chain; the same document twice is one row. */
-    public String storeDocument(Session session, CanonicalJson document) {
+    public String storeDocument(CanonicalJson document) {
         String hash = Hash.over(document.canonical()).hex();
         // no look first: a transaction beside this one may store the same document
         Sql.of(
@@ -34,7 +36,7 @@ public class DocumentRepository {
     }
 
     /** The document with this SHA-256, if this database has it. */
-    public Optional<CanonicalJson> document(Session session, String hash) {
+    public Optional<CanonicalJson> document(String hash) {
         return Optional.ofNullable(session.find(Document.class, hash))
                 .map(found -> CanonicalJson.parse(found.content().getBytes(StandardCharsets.UTF_8)));
     }

@@ -5,8 +5,9 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.Cursor;
-import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.CursorRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.ItemName;
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import org.hibernate.Session;
 
 /** Caches state and journey of a brand's items that have moved in large groups. A block drops only what it has changed. */
 @ApplicationScoped
@@ -56,11 +56,19 @@ public class KnownJourneys {
             .build();
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
+    private final CursorRepository cursorRepository;
+    private final ItemEventRepository itemEventRepository;
 
     @Inject
-    KnownJourneys(ReadModelQueries readModelQueries, QueryCache cache) {
+    KnownJourneys(
+            ReadModelQueries readModelQueries,
+            QueryCache cache,
+            CursorRepository cursorRepository,
+            ItemEventRepository itemEventRepository) {
         this.readModelQueries = readModelQueries;
         this.cache = cache;
+        this.cursorRepository = cursorRepository;
+        this.itemEventRepository = itemEventRepository;
     }
 
     /**
@@ -68,38 +76,38 @@ public class KnownJourneys {
      *
      * @param dueHeight of the last block that is known to concern the brand; no older cursor is taken from a cache
      */
-    public ItemAtCursor of(Session session, OrganisationId brand, ItemName item, long dueHeight) {
+    public ItemAtCursor of(OrganisationId brand, ItemName item, long dueHeight) {
         Position position = positions.get(brand, unknown -> new Position());
         PageKey key = new PageKey(position, item.batch(), item.index() / JourneyPage.ITEMS);
-        Cursor cursor = cache.get(session, CURSOR, List.of(dueHeight), () -> Cursor.read(session));
+        Cursor cursor = cache.get(CURSOR, List.of(dueHeight), () -> cursorRepository.find());
         boolean current = cursor.height() >= dueHeight && cursor.height() == position.height;
         JourneyPage page = current ? pages.getIfPresent(key) : null;
         if (page == null) {
-            return readAndLearn(session, brand, key, item.index());
+            return readAndLearn(brand, key, item.index());
         }
         return page.find(item.index(), cursor).orElseGet(() -> {
-            ItemAtCursor read = read(session, key.ref(), item.index());
+            ItemAtCursor read = read(key.ref(), item.index());
             page.learn(item.index(), read);
             return read;
         });
     }
 
     /** Never waits for the lock, because its holder may hang in the database. */
-    private ItemAtCursor readAndLearn(Session session, OrganisationId brand, PageKey key, int index) {
+    private ItemAtCursor readAndLearn(OrganisationId brand, PageKey key, int index) {
         Position position = key.brand();
         if (!position.lock.tryLock()) {
-            return read(session, key.ref(), index);
+            return read(key.ref(), index);
         }
         try {
-            ItemAtCursor item = read(session, key.ref(), index);
-            ItemEventRepository rows = new ItemEventRepository(session);
-            if (!follow(rows, position, item.current().cursor().height())) {
+            ItemAtCursor item = read(key.ref(), index);
+
+            if (!follow(itemEventRepository, position, item.current().cursor().height())) {
                 Position anew = new Position();
                 positions.put(brand, anew);
-                return readAndLearn(session, brand, new PageKey(anew, key.ref(), key.number()), index);
+                return readAndLearn(brand, new PageKey(anew, key.ref(), key.number()), index);
             }
             JourneyPage page = Optional.ofNullable(pages.getIfPresent(key))
-                    .orElseGet(() -> JourneyPage.read(rows, key.ref(), key.number()));
+                    .orElseGet(() -> JourneyPage.read(itemEventRepository, key.ref(), key.number()));
             page.learn(index, item);
             pages.put(key, page);
             return item;
@@ -108,11 +116,11 @@ public class KnownJourneys {
         }
     }
 
-    private ItemAtCursor read(Session session, String ref, int index) {
-        ReadModelQueries.StateAtCursor current = readModelQueries.stateAtCursor(session, ref, index);
+    private ItemAtCursor read(String ref, int index) {
+        ReadModelQueries.StateAtCursor current = readModelQueries.stateAtCursor(ref, index);
         return new ItemAtCursor(
                 current,
-                readModelQueries.journey(session, ref, index).stream()
+                readModelQueries.journey(ref, index).stream()
                         .filter(step -> step.height() <= current.cursor().height())
                         .toList());
     }

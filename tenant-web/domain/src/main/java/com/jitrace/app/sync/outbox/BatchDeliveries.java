@@ -1,10 +1,13 @@
 package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.organisation.background.BackgroundExecutor;
+import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.outbox.Parcels.Parcel;
+import com.jitrace.app.sync.readmodel.ItemQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Ship;
 import com.jitrace.chain.signing.SignedBatch;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -37,17 +40,32 @@ class BatchDeliveries {
     private final List<PreSubmitDelivery> enclosures;
     private final BackgroundExecutor background;
     private final Clock clock;
+    private final KeyRepository keyRepository;
+    private final OpeningRepository openingRepository;
+    private final OutboxRepository outboxRepository;
+    private final ItemQueries itemQueries;
+    private final UnitRepository unitRepository;
 
     @Inject
     BatchDeliveries(
             Databases databases,
             @Any Instance<PreSubmitDelivery> enclosures,
             BackgroundExecutor background,
-            Clock clock) {
+            Clock clock,
+            KeyRepository keyRepository,
+            OpeningRepository openingRepository,
+            OutboxRepository outboxRepository,
+            ItemQueries itemQueries,
+            UnitRepository unitRepository) {
         this.databases = databases;
         this.enclosures = enclosures.stream().toList();
         this.background = background;
         this.clock = clock;
+        this.keyRepository = keyRepository;
+        this.openingRepository = openingRepository;
+        this.outboxRepository = outboxRepository;
+        this.itemQueries = itemQueries;
+        this.unitRepository = unitRepository;
     }
 
     /** Retries what is due, and returns when each batch that stays parked was accepted, by its first row. */
@@ -62,11 +80,11 @@ class BatchDeliveries {
     }
 
     private ParkedBatches parkedOf(OrganisationId from) {
-        return outboxes.computeIfAbsent(from, first -> new ParkedBatches());
+        return outboxes.computeIfAbsent(from, first -> new ParkedBatches(itemQueries, unitRepository));
     }
 
     Parcels parcels(OrganisationId from, List<OutboxRepository.Head> open) {
-        return new Parcels(databases, clock, from, open);
+        return new Parcels(keyRepository, openingRepository, outboxRepository, databases, clock, from, open);
     }
 
     /** Repeatable. Call it for the batches of an outbox in their order. */
@@ -79,7 +97,7 @@ class BatchDeliveries {
     private Readiness deliverOrPark(OrganisationId from, OutboxRepository.Head head, Parcel parcel) {
         ParkedBatches parked = parkedOf(from);
         Supplier<Footprint> footprint =
-                () -> databases.read(from, session -> Footprint.of(session, parcel.statements()));
+                () -> databases.readOnly(from, () -> Footprint.of(itemQueries, unitRepository, parcel.statements()));
         RetriedDelivery delivery = new RetriedDelivery(from, head, () -> copy(from, parcel), clock);
         if (!parked.holdUp(footprint)
                 && (!needsDelivery(parcel) || parked.deliver(destination(parcel), delivery, background))) {
@@ -104,8 +122,8 @@ class BatchDeliveries {
 
     private void copy(OrganisationId from, Parcel parcel) {
         if (!parcel.openings().isEmpty()) {
-            databases.of(parcel.tenant(), session -> {
-                Opening.insertMissing(session, parcel.openings());
+            databases.inTransaction(parcel.tenant(), () -> {
+                openingRepository.insertMissing(parcel.openings());
                 return true;
             });
         }

@@ -3,16 +3,28 @@ package com.jitrace.app.sync.outbox;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.CertifiedBlock;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import org.hibernate.Session;
 
 /** Makes a restored outbox agree with a newer chain, in the caller's transaction. */
-public record CertifiedDecisionQueries(Session session) {
+@Dependent
+public class CertifiedDecisionQueries {
     /** A batch with the height and the time of its block. */
     public record Certified(CertifiedBlock.Batch batch, long height, long time) {}
 
     public record OpenDecision(long id, String partyId, String statements) {}
+
+    private final Session session;
+    private final OutboxRepository outboxRepository;
+
+    @Inject
+    CertifiedDecisionQueries(Session session, OutboxRepository outboxRepository) {
+        this.session = session;
+        this.outboxRepository = outboxRepository;
+    }
 
     /** Oldest first. */
     public List<OpenDecision> open() {
@@ -49,7 +61,7 @@ public record CertifiedDecisionQueries(Session session) {
     /** Stores a final decision for one statement of the batch, and returns its id. */
     public long add(Certified certified, Statement statement) {
         long id = new OutboxRow(certified.batch().author(), statement.type(), List.of(statement), "", certified.time())
-                .insert(session);
+                .insert(outboxRepository);
         makeFinal(id, certified, certified.batch().statements().indexOf(statement));
         return id;
     }
@@ -58,6 +70,6 @@ public record CertifiedDecisionQueries(Session session) {
         String batchId = certified.batch().batchId();
         Sql.of("UPDATE outbox SET batch_id = ?, first_entry = ? WHERE id = ?", batchId, firstEntry, id)
                 .execute(session);
-        new OutboxRepository(session).madeFinal(List.of(batchId), certified.height(), certified.time());
+        outboxRepository.madeFinal(List.of(batchId), certified.height(), certified.time());
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Admit;
 import com.jitrace.chain.entry.Authorise;
@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.hibernate.Session;
 
 /** What some statements are about, as far as that decides whether a later batch may overtake them. */
 final class Footprint {
@@ -47,8 +46,16 @@ final class Footprint {
     private boolean recalls;
     private boolean lifts;
 
-    static Footprint of(Session session, List<Statement> statements) {
-        Footprint footprint = new Footprint();
+    private final ItemQueries itemQueries;
+    private final UnitRepository unitRepository;
+
+    Footprint(ItemQueries itemQueries, UnitRepository unitRepository) {
+        this.itemQueries = itemQueries;
+        this.unitRepository = unitRepository;
+    }
+
+    static Footprint of(ItemQueries itemQueries, UnitRepository unitRepository, List<Statement> statements) {
+        Footprint footprint = new Footprint(itemQueries, unitRepository);
         for (Statement statement : statements) {
             footprint.addGoodsOf(statement);
             definedBy(statement).ifPresent(footprint.defined::add);
@@ -58,7 +65,7 @@ final class Footprint {
             footprint.recalls |= statement instanceof Recall;
             footprint.lifts |= statement instanceof Lift;
         }
-        footprint.addEnclosingUnits(session);
+        footprint.addEnclosingUnits();
         return footprint;
     }
 
@@ -113,15 +120,10 @@ final class Footprint {
         return items.computeIfAbsent(batch, first -> new BitSet());
     }
 
-    private void addEnclosingUnits(Session session) {
-        items.forEach((batch, indices) -> unitsAndStocks.addAll(Sql.of(
-                        "SELECT DISTINCT unit FROM rm_run WHERE ref = ? AND first_index < ? AND last_index >= ? AND unit <> ''",
-                        batch,
-                        indices.length(),
-                        indices.nextSetBit(0))
-                .texts(session)));
+    private void addEnclosingUnits() {
+        items.forEach((batch, indices) -> unitsAndStocks.addAll(itemQueries.enclosingUnits(batch, indices)));
         for (String unit : List.copyOf(unitsAndStocks)) {
-            new UnitRepository(session).around(unit).forEach(outer -> unitsAndStocks.add(outer.id()));
+            unitRepository.around(unit).forEach(outer -> unitsAndStocks.add(outer.id()));
         }
     }
 

@@ -23,7 +23,7 @@ public class HeldDecisions {
     /** The reason of a refusal that comes from the brand, not from the chain. */
     static final String DECLINED = "DECLINED";
 
-    private static final List<String> KEY_CHANGES = List.of(OwnKeyChange.TYPE, OwnKeyChange.LOST_TYPE);
+    static final List<String> KEY_CHANGES = List.of(OwnKeyChange.TYPE, OwnKeyChange.LOST_TYPE);
 
     public record HeldDecision(
             long id, String partyId, String subject, List<Statement> statements, String createdBy, long createdAt) {}
@@ -32,22 +32,35 @@ public class HeldDecisions {
     private final Outbox outbox;
     private final Events events;
     private final Clock clock;
+    private final Session session;
+    private final OutboxRepository outboxRepository;
+    private final CertifiedOwnKey certifiedOwnKey;
 
     @Inject
-    HeldDecisions(Databases databases, Outbox outbox, Events events, Clock clock) {
+    HeldDecisions(
+            Databases databases,
+            Outbox outbox,
+            Events events,
+            Clock clock,
+            Session session,
+            OutboxRepository outboxRepository,
+            CertifiedOwnKey certifiedOwnKey) {
         this.databases = databases;
         this.outbox = outbox;
         this.events = events;
         this.clock = clock;
+        this.session = session;
+        this.outboxRepository = outboxRepository;
+        this.certifiedOwnKey = certifiedOwnKey;
     }
 
     /** Holds those that the chain would refuse without a countersignature, and returns the others. */
-    List<OutboxRepository.Decision> holdWhereNeeded(Session session, List<OutboxRepository.Decision> decisions) {
+    List<OutboxRepository.Decision> holdWhereNeeded(List<OutboxRepository.Decision> decisions) {
         if (decisions.stream().noneMatch(HeldDecisions::lacksCountersignature)
-                || new CertifiedOwnKey(session).at(clock.millis()).pub().isEmpty()) {
+                || certifiedOwnKey.at(clock.millis()).pub().isEmpty()) {
             return decisions;
         }
-        decisions.stream().filter(HeldDecisions::lacksCountersignature).forEach(decision -> hold(session, decision));
+        decisions.stream().filter(HeldDecisions::lacksCountersignature).forEach(decision -> hold(decision));
         return decisions.stream()
                 .filter(decision -> !lacksCountersignature(decision))
                 .toList();
@@ -61,71 +74,30 @@ public class HeldDecisions {
     }
 
     /** Holds a locked decision, without the signatures that it had. */
-    void hold(Session session, OutboxRepository.Decision decision) {
+    void hold(OutboxRepository.Decision decision) {
         long now = clock.millis();
         List<Statement> unsigned = decision.statements().stream()
                 .filter(one -> !(one instanceof Countersign))
                 .toList();
-        Sql.of(
-                        "UPDATE outbox SET state = 'HELD', statements = ?, open_item = NULL, batch_id = NULL, signed_batch = NULL, not_after = 0, changed_at = ? WHERE id = ?",
-                        StatementText.write(unsigned),
-                        now,
-                        decision.id())
-                .execute(session);
-        events.publish(session, new SubmissionHeld(decision.id(), decision.subject(), now));
-    }
-
-    /** Changes of the key first, so that a long list cannot hide a veto; then the oldest. */
-    public List<HeldDecision> first(Session session, int rowsMax) {
-        return read(session, Sql.of("ORDER BY subject IN (?) DESC, id LIMIT ?", KEY_CHANGES, rowsMax));
-    }
-
-    public long count(Session session) {
-        return Sql.of("SELECT COUNT(*) FROM outbox WHERE state = 'HELD'").number(session);
-    }
-
-    /** Whether an earlier decision was held since this time, and still is. */
-    public boolean anyBefore(Session session, long id, long since) {
-        return !read(session, Sql.of("AND id < ? AND changed_at >= ? LIMIT 1", id, since))
-                .isEmpty();
-    }
-
-    /** Empty unless it is held. */
-    public Optional<HeldDecision> lock(Session session, long id) {
-        return read(session, Sql.of("AND id = ? FOR UPDATE", id)).stream().findFirst();
-    }
-
-    private static List<HeldDecision> read(Session session, Sql rest) {
-        return Sql.of(
-                        "SELECT id, party_id, subject, statements, created_by, created_at FROM outbox WHERE state = 'HELD' ?",
-                        rest)
-                .list(
-                        session,
-                        row -> new HeldDecision(
-                                row.getLong(1),
-                                row.getString(2),
-                                row.getString(3),
-                                StatementText.read(row.getString(4)),
-                                row.getString(5),
-                                row.getLong(6)));
+        outboxRepository.hold(unsigned, now, decision.id());
+        events.publish(new SubmissionHeld(decision.id(), decision.subject(), now));
     }
 
     /** Sends a locked decision with its countersignature. */
-    public void resume(Session session, HeldDecision decision, Countersign signature) {
+    public void resume(HeldDecision decision, Countersign signature) {
         List<Statement> signed = Stream.concat(decision.statements().stream(), Stream.of(signature))
                 .toList();
-        Sql.of("UPDATE outbox SET statements = ? WHERE id = ?", StatementText.write(signed), decision.id())
-                .execute(session);
-        resumeWhere(session, Sql.of("id = ?", decision.id()));
+        outboxRepository.setStatements(signed, decision.id());
+        resumeWhere(Sql.of("id = ?", decision.id()));
     }
 
     /** For a brand that no longer has an own key. A change of the key is dropped, because it could bring back a lost one. */
-    public void resumeAll(Session session) {
-        dropKeyChanges(session);
-        resumeWhere(session, Sql.of("state = 'HELD'"));
+    public void resumeAll() {
+        dropKeyChanges();
+        resumeWhere(Sql.of("state = 'HELD'"));
     }
 
-    private void resumeWhere(Session session, Sql condition) {
+    private void resumeWhere(Sql condition) {
         long now = clock.millis();
         Sql.of(
                         "UPDATE outbox SET state = 'WAITING', open_item = ?, resumed_at = ?, changed_at = ? WHERE ?",
@@ -139,36 +111,24 @@ public class HeldDecisions {
     }
 
     /** Refuses a locked decision. */
-    public void decline(Session session, HeldDecision decision) {
-        Sql.of(
-                        "UPDATE outbox SET state = 'REFUSED', reason = ?, changed_at = ? WHERE id = ?",
-                        DECLINED,
-                        clock.millis(),
-                        decision.id())
-                .execute(session);
-        events.publish(
-                session, new SubmissionRefused(decision.id(), decision.subject(), DECLINED, decision.createdBy()));
+    public void decline(HeldDecision decision) {
+        outboxRepository.decline(clock.millis(), decision.id());
+        events.publish(new SubmissionRefused(decision.id(), decision.subject(), DECLINED, decision.createdBy()));
     }
 
     /** Adds a change of the key in place of a held one; empty while another is on its way, which has the same number. */
-    public Optional<Long> addKeyChange(Session session, SignedIn by, OwnKeyChange change) {
-        if (Sql.of(
-                                "SELECT COUNT(*) FROM outbox WHERE state IN ('WAITING', 'SUBMITTED') AND subject IN (?)",
-                                KEY_CHANGES)
-                        .number(session)
-                > 0) {
+    public Optional<Long> addKeyChange(SignedIn by, OwnKeyChange change) {
+        if (outboxRepository.hasOpenOfSubjects(KEY_CHANGES)) {
             return Optional.empty();
         }
-        dropKeyChanges(session);
-        long id = outbox.add(session, by.organisation(), change.brand(), change.type(), by, List.of(change));
-        holdWhereNeeded(
-                session,
-                List.of(new OutboxRepository.Decision(
-                        id, change.brand(), List.of(change), 0, false, change.type(), by.accountId())));
+        dropKeyChanges();
+        long id = outbox.add(by.organisation(), change.brand(), change.type(), by, List.of(change));
+        holdWhereNeeded(List.of(new OutboxRepository.Decision(
+                id, change.brand(), List.of(change), 0, false, change.type(), by.accountId())));
         return Optional.of(id);
     }
 
-    private void dropKeyChanges(Session session) {
-        read(session, Sql.of("AND subject IN (?) FOR UPDATE", KEY_CHANGES)).forEach(change -> decline(session, change));
+    private void dropKeyChanges() {
+        outboxRepository.lockHeldOfSubjects(KEY_CHANGES).forEach(change -> decline(change));
     }
 }

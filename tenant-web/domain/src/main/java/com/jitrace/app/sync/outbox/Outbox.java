@@ -7,12 +7,10 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
 import com.jitrace.app.sync.outbox.Gathering.WaitLimits;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EntryName;
-import com.jitrace.chain.entry.Pack;
 import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,14 +18,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /**
  * Takes statements in the same transaction as the decision that made them. Each of them is then either certified by the chain or refused with a
@@ -53,15 +47,23 @@ public class Outbox {
     private final CurrentUser user;
     private final ChainAvailability chainAvailability;
     private final QueryCache cache;
+    private final OutboxRepository outboxRepository;
     private final BlockingQueue<Change> changed = new LinkedBlockingQueue<>();
 
     @Inject
-    Outbox(Databases databases, Clock clock, CurrentUser user, ChainAvailability chainAvailability, QueryCache cache) {
+    Outbox(
+            Databases databases,
+            Clock clock,
+            CurrentUser user,
+            ChainAvailability chainAvailability,
+            QueryCache cache,
+            OutboxRepository outboxRepository) {
         this.cache = cache;
         this.databases = databases;
         this.clock = clock;
         this.user = user;
         this.chainAvailability = chainAvailability;
+        this.outboxRepository = outboxRepository;
     }
 
     /**
@@ -70,34 +72,30 @@ public class Outbox {
      * com.jitrace.app.sync.chainstatus.ChainUnavailable}.
      */
     public long add(
-            Session session,
             OrganisationId organisation,
             String partyId,
             String subject,
             SignedIn by,
             List<? extends Statement> statements) {
-        return store(session, organisation, rowOf(partyId, subject, by, statements), WaitLimits.USUAL);
+        return store(organisation, rowOf(partyId, subject, by, statements), WaitLimits.USUAL);
     }
 
     /** What one party signs as one batch. */
     public record Decision(String partyId, String subject, SignedIn by, List<Statement> statements) {}
 
     /** The same for small decisions of one organisation's users, with one statement; returns their ids in their order. */
-    public List<Long> addAll(Session session, List<Decision> decisions) {
-        List<Long> ids = OutboxRow.insert(
-                session,
-                decisions.stream()
-                        .map(one -> rowOf(one.partyId(), one.subject(), one.by(), one.statements()))
-                        .toList());
+    public List<Long> addAll(List<Decision> decisions) {
+        List<Long> ids = outboxRepository.insertAll(decisions.stream()
+                .map(one -> rowOf(one.partyId(), one.subject(), one.by(), one.statements()))
+                .toList());
         databases.afterCommit(
                 () -> decisions.forEach(one -> changed.add(new Change(one.by().organisation(), WaitLimits.USUAL))));
         return ids;
     }
 
     /** The same for a frequent decision that holds before it is certified, so that nobody waits for its block. */
-    public long addUnhurried(
-            Session session, String partyId, String subject, SignedIn by, List<? extends Statement> statements) {
-        return store(session, by.organisation(), rowOf(partyId, subject, by, statements), WaitLimits.UNHURRIED);
+    public long addUnhurried(String partyId, String subject, SignedIn by, List<? extends Statement> statements) {
+        return store(by.organisation(), rowOf(partyId, subject, by, statements), WaitLimits.UNHURRIED);
     }
 
     private OutboxRow rowOf(String partyId, String subject, SignedIn by, List<? extends Statement> statements) {
@@ -108,51 +106,33 @@ public class Outbox {
     }
 
     /** The same for statements of an item's owner, who has no account: the party only carries them. */
-    public long addForOwner(Session session, OrganisationId organisation, String partyId, List<Statement> statements) {
+    public long addForOwner(OrganisationId organisation, String partyId, List<Statement> statements) {
         chainAvailability.mustBeOpen();
         return store(
-                session,
-                organisation,
-                new OutboxRow(partyId, "ownership", statements, "", clock.millis()),
-                WaitLimits.USUAL);
+                organisation, new OutboxRow(partyId, "ownership", statements, "", clock.millis()), WaitLimits.USUAL);
     }
 
     /** The same for a statement that follows from an earlier decision, such as one that a restore has lost; it waits for the chain. */
-    public long addAgain(Session session, OrganisationId organisation, String partyId, Statement statement) {
-        return addAgain(session, organisation, partyId, List.of(statement));
+    public long addAgain(OrganisationId organisation, String partyId, Statement statement) {
+        return addAgain(organisation, partyId, List.of(statement));
     }
 
     /** The same for several; the first gives the decision its subject. */
-    public long addAgain(Session session, OrganisationId organisation, String partyId, List<Statement> statements) {
+    public long addAgain(OrganisationId organisation, String partyId, List<Statement> statements) {
         return store(
-                session,
                 organisation,
                 new OutboxRow(partyId, statements.getFirst().type(), statements, "", clock.millis()),
                 WaitLimits.USUAL);
     }
 
-    private long store(Session session, OrganisationId organisation, OutboxRow row, WaitLimits limits) {
-        long id = row.insert(session);
+    private long store(OrganisationId organisation, OutboxRow row, WaitLimits limits) {
+        long id = row.insert(outboxRepository);
         databases.afterCommit(() -> changed.add(new Change(organisation, limits)));
         return id;
     }
 
     public Optional<OutboxRow> find(OrganisationId organisation, long id) {
-        return databases.of(organisation, session -> Optional.ofNullable(session.find(OutboxRow.class, id)));
-    }
-
-    /** Whether the organisation has a decision with this subject that was not refused. */
-    public boolean hasAny(Session session, String subject) {
-        return Sql.of("SELECT EXISTS (SELECT 1 FROM outbox WHERE subject = ? AND state <> 'REFUSED')", subject)
-                        .number(session)
-                == 1;
-    }
-
-    /** One that is no longer stored was certified long ago. */
-    public OutboxRow.State state(Session session, long id) {
-        return Optional.ofNullable(session.find(OutboxRow.class, id))
-                .map(OutboxRow::state)
-                .orElse(OutboxRow.State.FINAL);
+        return databases.inTransaction(organisation, () -> outboxRepository.find(id));
     }
 
     /** A decision whose statements are certified, with what a correction must name. */
@@ -164,8 +144,8 @@ public class Outbox {
     }
 
     /** The decision, if its statements are certified. */
-    public Optional<Certified> certified(Session session, long id) {
-        OutboxRow row = session.find(OutboxRow.class, id);
+    public Optional<Certified> certified(long id) {
+        OutboxRow row = outboxRepository.find(id).orElse(null);
         String batchId = row == null ? null : row.batchId();
         return row == null || batchId == null || row.state() != OutboxRow.State.FINAL
                 ? Optional.empty()
@@ -180,27 +160,9 @@ public class Outbox {
      */
     public record Refused(String detail, List<Statement> statements) {}
 
-    /** The decision, if the chain refused it. */
-    public Optional<Refused> refused(Session session, long id) {
-        return Optional.ofNullable(session.find(OutboxRow.class, id))
-                .filter(row -> row.state() == OutboxRow.State.REFUSED)
-                .map(row -> new Refused(row.detail(), StatementText.read(row.statements())));
-    }
-
     /** The organisation's decisions, newest first. */
     public List<OutboxRow> newest(OrganisationId organisation, int rowsMax) {
-        return databases.of(
-                organisation,
-                session -> session.createQuery("from OutboxRow r order by r.id desc", OutboxRow.class)
-                        .setMaxResults(Math.min(rowsMax, PAGE_ROWS_MAX))
-                        .list());
-    }
-
-    /** The statements of these decisions, by their id. */
-    public Map<Long, List<Statement>> statements(Session session, List<Long> ids) {
-        return session.findMultiple(OutboxRow.class, ids).stream()
-                .filter(Objects::nonNull)
-                .collect(Collectors.toMap(OutboxRow::id, row -> StatementText.read(row.statements())));
+        return databases.inTransaction(organisation, () -> outboxRepository.newest(rowsMax, PAGE_ROWS_MAX));
     }
 
     /** Statements that a party decided and that are not certified yet. */
@@ -209,47 +171,34 @@ public class Outbox {
     /**
      * The decisions that are not certified yet, oldest first. Sales, which can be many, are left out unless they may concern one of these items.
      */
-    public List<OnTheWay> onTheirWay(Session session, List<BatchItems> items, int rowsMax) {
-        return new OutboxRepository(session)
-                .decisions(items, Math.min(rowsMax, PAGE_ROWS_MAX)).stream()
-                        .map(parsed::get)
-                        .toList();
+    public List<OnTheWay> onTheirWay(List<BatchItems> items, int rowsMax) {
+        return outboxRepository.decisions(items, Math.min(rowsMax, PAGE_ROWS_MAX)).stream()
+                .map(parsed::get)
+                .toList();
     }
 
     /** All of these decisions, if they are fewer than the limit. */
-    public Optional<List<OnTheWay>> allOnTheirWay(Session session, List<BatchItems> items, int limit) {
-        return Optional.of(new OutboxRepository(session).decisions(items, limit))
+    public Optional<List<OnTheWay>> allOnTheirWay(List<BatchItems> items, int limit) {
+        return Optional.of(outboxRepository.decisions(items, limit))
                 .filter(rows -> rows.size() < limit)
                 .map(rows -> rows.stream().map(parsed::get).toList());
     }
 
     /** The statements of all of a party's decisions that are not certified yet, oldest first. Sales can be many. */
-    public List<Statement> openOf(Session session, String partyId, boolean withSales) {
-        return new OutboxRepository(session)
-                .ofParty(partyId, withSales).stream()
-                        .flatMap(row -> parsed.get(row).statements().stream())
-                        .toList();
-    }
-
-    /** The packings that are not certified yet. */
-    public static List<Pack> openPackings(Session session) {
-        return Sql.of("SELECT statements FROM outbox WHERE state IN ('WAITING', 'SUBMITTED') AND subject = 'pack'")
-                .texts(session)
-                .stream()
-                .flatMap(text -> StatementText.read(text).stream())
-                .filter(Pack.class::isInstance)
-                .map(Pack.class::cast)
+    public List<Statement> openOf(String partyId, boolean withSales) {
+        return outboxRepository.ofParty(partyId, withSales).stream()
+                .flatMap(row -> parsed.get(row).statements().stream())
                 .toList();
     }
 
     /** Whether any decision is not certified yet; those of another web node count after the {@link QueryCache}'s delay. */
-    public boolean hasOpenRows(Session session) {
-        return cache.get(session, ANY_OPEN, List.of(), new OutboxRepository(session)::any);
+    public boolean hasOpenRows() {
+        return cache.get(ANY_OPEN, List.of(), outboxRepository::any);
     }
 
     /** Marks the decisions final whose batches are in a certified block. */
-    public void markFinal(Session session, List<String> batchIds, long height) {
-        new OutboxRepository(session).madeFinal(batchIds, height, clock.millis());
+    public void markFinal(List<String> batchIds, long height) {
+        outboxRepository.madeFinal(batchIds, height, clock.millis());
     }
 
     record Change(OrganisationId organisation, WaitLimits limits) {}

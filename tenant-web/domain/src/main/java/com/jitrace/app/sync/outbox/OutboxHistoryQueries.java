@@ -5,22 +5,25 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import org.hibernate.Session;
 
 /** Pages through an organisation's submissions. */
 @ApplicationScoped
 public class OutboxHistoryQueries {
     private final Databases databases;
+    private final Session session;
 
     @Inject
-    OutboxHistoryQueries(Databases databases) {
+    OutboxHistoryQueries(Databases databases, Session session) {
         this.databases = databases;
+        this.session = session;
     }
 
     /** The rows with a smaller id that are in one of these states, newest first. */
     public List<OutboxRow> before(OrganisationId organisation, long id, List<OutboxRow.State> states, int rowsMax) {
-        return databases.of(
+        return databases.inTransaction(
                 organisation,
-                session -> session.createQuery(
+                () -> session.createQuery(
                                 "from OutboxRow r where r.id < :id and r.state in (:states) order by r.id desc",
                                 OutboxRow.class)
                         .setParameter("id", id)

@@ -1,21 +1,31 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.organisation.background.Lease;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Pack;
 import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Refusal;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.signing.SignedBatch;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** The rows of an outbox that are not final, refused or held, in the caller's transaction. Rows that share a signed batch change together. */
-record OutboxRepository(Session session) {
+@Dependent
+public class OutboxRepository {
+
     /** The {@code open_item} of an open row that does anything but sell items with one index. */
     static final int NO_SINGLE_ITEM = -1;
 
@@ -64,6 +74,13 @@ record OutboxRepository(Session session) {
             boolean onlySells,
             String subject,
             String createdBy) {}
+
+    private final Session session;
+
+    @Inject
+    OutboxRepository(Session session) {
+        this.session = session;
+    }
 
     boolean any() {
         return Sql.of("SELECT EXISTS (SELECT 1" + OPEN + ")").number(session) == 1;
@@ -271,5 +288,141 @@ record OutboxRepository(Session session) {
 
     private List<Long> ids(List<String> batchIds) {
         return Sql.of("SELECT id FROM outbox WHERE batch_id IN (?)", batchIds).list(session, row -> row.getLong(1));
+    }
+
+    /** Changes of the key first, so that a long list cannot hide a veto; then the oldest. */
+    public List<HeldDecisions.HeldDecision> firstHeld(int rowsMax) {
+        return readHeld(Sql.of("ORDER BY subject IN (?) DESC, id LIMIT ?", HeldDecisions.KEY_CHANGES, rowsMax));
+    }
+
+    public long countHeld() {
+        return Sql.of("SELECT COUNT(*) FROM outbox WHERE state = 'HELD'").number(session);
+    }
+
+    /** Whether an earlier decision was held since this time, and still is. */
+    public boolean anyHeldBefore(long id, long since) {
+        return !readHeld(Sql.of("AND id < ? AND changed_at >= ? LIMIT 1", id, since))
+                .isEmpty();
+    }
+
+    /** Empty unless it is held. */
+    public Optional<HeldDecisions.HeldDecision> lockHeld(long id) {
+        return readHeld(Sql.of("AND id = ? FOR UPDATE", id)).stream().findFirst();
+    }
+
+    /** Whether the organisation has a decision with this subject that was not refused. */
+    public boolean hasAny(String subject) {
+        return Sql.of("SELECT EXISTS (SELECT 1 FROM outbox WHERE subject = ? AND state <> 'REFUSED')", subject)
+                        .number(session)
+                == 1;
+    }
+
+    /** One that is no longer stored was certified long ago. */
+    public OutboxRow.State state(long id) {
+        return Optional.ofNullable(session.find(OutboxRow.class, id))
+                .map(OutboxRow::state)
+                .orElse(OutboxRow.State.FINAL);
+    }
+
+    /** The decision, if the chain refused it. */
+    public Optional<Outbox.Refused> refused(long id) {
+        return Optional.ofNullable(session.find(OutboxRow.class, id))
+                .filter(row -> row.state() == OutboxRow.State.REFUSED)
+                .map(row -> new Outbox.Refused(row.detail(), StatementText.read(row.statements())));
+    }
+
+    /** The statements of these decisions, by their id. */
+    public Map<Long, List<Statement>> statements(List<Long> ids) {
+        return session.findMultiple(OutboxRow.class, ids).stream()
+                .filter(Objects::nonNull)
+                .collect(Collectors.toMap(OutboxRow::id, row -> StatementText.read(row.statements())));
+    }
+
+    /** The packings that are not certified yet. */
+    public List<Pack> openPackings() {
+        return Sql.of("SELECT statements FROM outbox WHERE state IN ('WAITING', 'SUBMITTED') AND subject = 'pack'")
+                .texts(session)
+                .stream()
+                .flatMap(text -> StatementText.read(text).stream())
+                .filter(Pack.class::isInstance)
+                .map(Pack.class::cast)
+                .toList();
+    }
+
+    /** Stores them and returns their ids, without the cost of entities. */
+    List<Long> insertAll(List<OutboxRow> rows) {
+        return Sql.insertedIds(
+                session,
+                "INSERT INTO outbox (party_id, subject, statements, state, sold_ref, sold_first, sold_last, open_item, created_by, created_at, changed_at)",
+                rows.stream().map(OutboxRow::columns).toList());
+    }
+
+    Lease lockLease() {
+        return session.find(OutboxLease.class, OutboxLease.ONLY, LockModeType.PESSIMISTIC_WRITE)
+                .lease();
+    }
+
+    public Optional<OutboxRow> find(long id) {
+        return Optional.ofNullable(session.find(OutboxRow.class, id));
+    }
+
+    public Optional<OutboxRow> find(Long id) {
+        return Optional.ofNullable(session.find(OutboxRow.class, id));
+    }
+
+    void hold(List<Statement> unsigned, long now, long decisionId) {
+        Sql.of(
+                        "UPDATE outbox SET state = 'HELD', statements = ?, open_item = NULL, batch_id = NULL, signed_batch = NULL, not_after = 0, changed_at = ? WHERE id = ?",
+                        StatementText.write(unsigned),
+                        now,
+                        decisionId)
+                .execute(session);
+    }
+
+    void setStatements(List<Statement> signed, long heldDecisionId) {
+        Sql.of("UPDATE outbox SET statements = ? WHERE id = ?", StatementText.write(signed), heldDecisionId)
+                .execute(session);
+    }
+
+    void decline(long now, long heldDecisionId) {
+        Sql.of(
+                        "UPDATE outbox SET state = 'REFUSED', reason = ?, changed_at = ? WHERE id = ?",
+                        HeldDecisions.DECLINED,
+                        now,
+                        heldDecisionId)
+                .execute(session);
+    }
+
+    boolean hasOpenOfSubjects(List<String> keyChanges) {
+        return Sql.of(
+                                "SELECT COUNT(*) FROM outbox WHERE state IN ('WAITING', 'SUBMITTED') AND subject IN (?)",
+                                keyChanges)
+                        .number(session)
+                > 0;
+    }
+
+    List<HeldDecisions.HeldDecision> lockHeldOfSubjects(List<String> keyChanges) {
+        return readHeld(Sql.of("AND subject IN (?) FOR UPDATE", keyChanges));
+    }
+
+    List<OutboxRow> newest(int rowsMax, int pageRowsMax) {
+        return session.createQuery("from OutboxRow r order by r.id desc", OutboxRow.class)
+                .setMaxResults(Math.min(rowsMax, pageRowsMax))
+                .list();
+    }
+
+    private List<HeldDecisions.HeldDecision> readHeld(Sql rest) {
+        return Sql.of(
+                        "SELECT id, party_id, subject, statements, created_by, created_at FROM outbox WHERE state = 'HELD' ?",
+                        rest)
+                .list(
+                        session,
+                        row -> new HeldDecisions.HeldDecision(
+                                row.getLong(1),
+                                row.getString(2),
+                                row.getString(3),
+                                StatementText.read(row.getString(4)),
+                                row.getString(5),
+                                row.getLong(6)));
     }
 }

@@ -1,6 +1,5 @@
 package com.jitrace.app.sync.outbox;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Goods;
@@ -14,7 +13,6 @@ import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.List;
-import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
 /** Statements of one decision with their state: waiting → submitted → final, or refused with a reason. {@link OutboxRepository} changes it. */
@@ -87,19 +85,11 @@ public class OutboxRow {
     }
 
     /** Stores it and returns its id. */
-    long insert(Session session) {
-        return insert(session, List.of(this)).getFirst();
+    long insert(OutboxRepository outboxRepository) {
+        return outboxRepository.insertAll(List.of(this)).getFirst();
     }
 
-    /** Stores them and returns their ids, without the cost of entities. */
-    static List<Long> insert(Session session, List<OutboxRow> rows) {
-        return Sql.insertedIds(
-                session,
-                "INSERT INTO outbox (party_id, subject, statements, state, sold_ref, sold_first, sold_last, open_item, created_by, created_at, changed_at)",
-                rows.stream().map(OutboxRow::columns).toList());
-    }
-
-    private List<Object> columns() {
+    List<Object> columns() {
         int openItem = !soldRef.isEmpty() && soldFirst == soldLast ? soldFirst : OutboxRepository.NO_SINGLE_ITEM;
         return List.of(
                 partyId,

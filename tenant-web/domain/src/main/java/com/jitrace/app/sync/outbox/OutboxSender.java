@@ -25,6 +25,7 @@ public class OutboxSender {
     private final BatchDeliveries deliveries;
     private final Clock clock;
     private final SendLease turn;
+    private final OutboxRepository outboxRepository;
 
     /** When the oldest statement of each organisation that is not final was accepted. */
     private final Map<OrganisationId, Long> waitingSince = new ConcurrentHashMap<>();
@@ -36,13 +37,15 @@ public class OutboxSender {
             SubmittingBatches submitting,
             BatchDeliveries deliveries,
             WebNode node,
-            Clock clock) {
+            Clock clock,
+            OutboxRepository outboxRepository) {
         this.databases = databases;
         this.signing = signing;
         this.submitting = submitting;
         this.deliveries = deliveries;
         this.clock = clock;
-        this.turn = new SendLease(databases, node, clock);
+        this.turn = new SendLease(outboxRepository, databases, node, clock);
+        this.outboxRepository = outboxRepository;
     }
 
     /**
@@ -52,7 +55,7 @@ public class OutboxSender {
     public boolean round(OrganisationId organisation) {
         Map<Long, Long> parked = deliveries.retryParked(organisation);
         List<OutboxRepository.Head> open =
-                databases.read(organisation, session -> new OutboxRepository(session).heads(parked.keySet(), ROWS_PER_ROUND));
+                databases.readOnly(organisation, () -> outboxRepository.heads(parked.keySet(), ROWS_PER_ROUND));
         if (open.isEmpty() && parked.isEmpty()) {
             waitingSince.remove(organisation);
             turn.over(organisation);
@@ -68,7 +71,8 @@ public class OutboxSender {
     }
 
     private static List<Long> unsigned(List<OutboxRepository.Head> open) {
-        int rows = open.stream().allMatch(OutboxRepository.Head::onlySells) ? ROWS_PER_ROUND : OTHER_THAN_SALES_PER_ROUND;
+        int rows =
+                open.stream().allMatch(OutboxRepository.Head::onlySells) ? ROWS_PER_ROUND : OTHER_THAN_SALES_PER_ROUND;
         return open.stream()
                 .limit(rows)
                 .filter(head -> !head.isSigned())
@@ -78,12 +82,11 @@ public class OutboxSender {
 
     /** Returns the open rows as they are afterwards. */
     private List<OutboxRepository.Head> sign(OrganisationId organisation, List<Long> unsigned, Set<Long> parked) {
-        return databases.of(organisation, session -> {
-            OutboxRepository rows = new OutboxRepository(session);
-            if (turn.stillOurs(session)) {
-                signing.signTogether(session, organisation, rows.unsigned(unsigned));
+        return databases.inTransaction(organisation, () -> {
+            if (turn.stillOurs()) {
+                signing.signTogether(organisation, outboxRepository.unsigned(unsigned));
             }
-            return rows.heads(parked, ROWS_PER_ROUND);
+            return outboxRepository.heads(parked, ROWS_PER_ROUND);
         });
     }
 

@@ -1,9 +1,10 @@
 package com.jitrace.app.sync.outbox;
 
-import com.jitrace.app.organisation.key.PartyKey;
+import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.chain.entry.Details;
 import com.jitrace.chain.entry.Entry;
@@ -21,7 +22,6 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Reads the signed batches of one round, many by one query, so that they reach the chain in time for the same block. */
 final class Parcels {
@@ -39,11 +39,24 @@ final class Parcels {
     private final Clock clock;
     private final OrganisationId from;
     private final List<OutboxRepository.Head> open;
+    private final KeyRepository keyRepository;
+    private final OpeningRepository openingRepository;
+    private final OutboxRepository outboxRepository;
     private final Map<String, Parcel> byBatchId = new HashMap<>();
     private long readAt;
     private long lastIdRead;
 
-    Parcels(Databases databases, Clock clock, OrganisationId from, List<OutboxRepository.Head> open) {
+    Parcels(
+            KeyRepository keyRepository,
+            OpeningRepository openingRepository,
+            OutboxRepository outboxRepository,
+            Databases databases,
+            Clock clock,
+            OrganisationId from,
+            List<OutboxRepository.Head> open) {
+        this.keyRepository = keyRepository;
+        this.openingRepository = openingRepository;
+        this.outboxRepository = outboxRepository;
         this.databases = databases;
         this.clock = clock;
         this.from = from;
@@ -56,7 +69,7 @@ final class Parcels {
             readAheadFrom(batch);
         }
         if (!byBatchId.containsKey(batch.batchId())) {
-            byBatchId.putAll(databases.read(from, session -> read(session, List.of(batch))));
+            byBatchId.putAll(databases.readOnly(from, () -> read(List.of(batch))));
         }
         return Optional.ofNullable(byBatchId.remove(batch.batchId()));
     }
@@ -70,39 +83,41 @@ final class Parcels {
         lastIdRead = wanted.getLast().id();
         byBatchId.clear();
         try {
-            byBatchId.putAll(databases.read(from, session -> read(session, wanted)));
+            byBatchId.putAll(databases.readOnly(from, () -> read(wanted)));
         } catch (RuntimeException e) {
             // a damaged batch must not hold up those before it, and fails again in its own turn
             LOG.log(Level.FINE, "reading ahead in an outbox failed; its batches are read one by one", e);
         }
     }
 
-    private Map<String, Parcel> read(Session session, List<OutboxRepository.Head> wanted) {
-        Map<String, SignedBatch> bytes = new OutboxRepository(session)
-                .bytes(wanted, READ_AHEAD_BATCH_BYTES_MAX).stream()
-                        .collect(Collectors.toMap(SignedBatch::batchId, batch -> batch));
+    private Map<String, Parcel> read(List<OutboxRepository.Head> wanted) {
+        Map<String, SignedBatch> bytes = outboxRepository.bytes(wanted, READ_AHEAD_BATCH_BYTES_MAX).stream()
+                .collect(Collectors.toMap(SignedBatch::batchId, batch -> batch));
         Map<String, Parcel> parcels = new HashMap<>();
         for (OutboxRepository.Head head : wanted) {
             SignedBatch batch = bytes.get(head.batchId());
             if (batch != null) {
-                parcels.put(head.batchId(), parcel(session, head.partyId(), batch));
+                parcels.put(head.batchId(), parcel(head.partyId(), batch));
             }
         }
         return parcels;
     }
 
-    private Parcel parcel(Session session, String party, SignedBatch batch) {
+    private Parcel parcel(String party, SignedBatch batch) {
         List<Statement> statements = batch.entries().stream()
                 .map(entry -> Entry.parse(entry).statement())
                 .toList();
-        OrganisationId tenant =
-                new OrganisationId(session.find(PartyKey.class, party).tenantId());
+        OrganisationId tenant = new OrganisationId(
+                keyRepository.findPartyKey(party).orElseThrow().tenantId());
         return new Parcel(
-                batch, statements, tenant, tenant.equals(from) ? List.of() : forTheBrand(session, statements));
+                batch,
+                statements,
+                tenant,
+                tenant.equals(from) ? List.of() : forTheBrand(openingRepository, statements));
     }
 
     /** The places, and the values for its packs. Other documents, such as the records of parts, have their own addressees. */
-    private static List<Opening> forTheBrand(Session session, List<Statement> statements) {
+    private static List<Opening> forTheBrand(OpeningRepository openingRepository, List<Statement> statements) {
         List<Details> details = statements.stream()
                 .flatMap(statement -> statement instanceof Event event ? Stream.of(event.details()) : Stream.empty())
                 .toList();
@@ -112,8 +127,8 @@ final class Parcels {
         List<String> documents =
                 details.stream().flatMap(one -> one.doc().stream()).toList();
         return Stream.concat(
-                        Opening.read(session, places).stream(),
-                        Opening.read(session, documents).stream()
+                        openingRepository.findAll(places).stream(),
+                        openingRepository.findAll(documents).stream()
                                 .filter(opening -> StepDocument.of(opening).isPresent()))
                 .toList();
     }

@@ -1,6 +1,8 @@
 package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,7 +31,16 @@ final class ParkedBatches {
 
     private final Map<Long, Long> openSinceByRow = new HashMap<>();
     private final Set<String> deliveredBatches = new HashSet<>();
-    private Footprint footprint = new Footprint();
+    private Footprint footprint;
+
+    private final ItemQueries itemQueries;
+    private final UnitRepository unitRepository;
+
+    ParkedBatches(ItemQueries itemQueries, UnitRepository unitRepository) {
+        this.itemQueries = itemQueries;
+        this.unitRepository = unitRepository;
+        this.footprint = new Footprint(itemQueries, unitRepository);
+    }
 
     /** Starts the retries that are due. After a success it releases all batches, which are then judged again in their order. */
     synchronized void retry(Executor threads) {
@@ -44,7 +55,7 @@ final class ParkedBatches {
             deliveries.values().removeAll(done);
             done.forEach(delivery -> deliveredBatches.add(delivery.batchId()));
             openSinceByRow.clear();
-            footprint = new Footprint();
+            footprint = new Footprint(itemQueries, unitRepository);
         }
     }
 

@@ -4,12 +4,10 @@ import com.jitrace.app.organisation.background.Lease;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.WebNode;
-import jakarta.persistence.LockModeType;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.hibernate.Session;
 
 /**
  * Lets one web node at a time send an organisation's outbox, so that no decision is signed twice. A node takes the lease with its row locked,
@@ -22,9 +20,11 @@ final class SendLease {
     private final Databases databases;
     private final WebNode node;
     private final Clock clock;
+    private final OutboxRepository outboxRepository;
     private final Map<OrganisationId, Long> heldUntil = new ConcurrentHashMap<>();
 
-    SendLease(Databases databases, WebNode node, Clock clock) {
+    SendLease(OutboxRepository outboxRepository, Databases databases, WebNode node, Clock clock) {
+        this.outboxRepository = outboxRepository;
         this.databases = databases;
         this.node = node;
         this.clock = clock;
@@ -37,8 +37,8 @@ final class SendLease {
             return true;
         }
         long until = now + LEASE.toMillis();
-        boolean taken = databases.of(organisation, session -> {
-            Lease lease = row(session);
+        boolean taken = databases.inTransaction(organisation, () -> {
+            Lease lease = outboxRepository.lockLease();
             boolean free = lease.isOf(node) || lease.isOver(now);
             if (free) {
                 lease.take(node, until);
@@ -56,8 +56,8 @@ final class SendLease {
     /** Releases the lease, if this node has it. */
     void over(OrganisationId organisation) {
         if (heldUntil.remove(organisation) != null) {
-            databases.of(organisation, session -> {
-                Lease lease = row(session);
+            databases.inTransaction(organisation, () -> {
+                Lease lease = outboxRepository.lockLease();
                 boolean ours = lease.isOf(node);
                 if (ours) {
                     lease.giveBack();
@@ -71,12 +71,7 @@ final class SendLease {
      * Whether this node still has the lease, in the transaction that signs. The row stays locked until the transaction ends, so a node that was
      * suspended for a while cannot sign what another node has signed meanwhile.
      */
-    boolean stillOurs(Session session) {
-        return row(session).isHeldBy(node, clock.millis());
-    }
-
-    private static Lease row(Session session) {
-        return session.find(OutboxLease.class, OutboxLease.ONLY, LockModeType.PESSIMISTIC_WRITE)
-                .lease();
+    boolean stillOurs() {
+        return outboxRepository.lockLease().isHeldBy(node, clock.millis());
     }
 }

@@ -25,6 +25,7 @@ public class SendingLoop implements BackgroundWorker, Chore {
 
     private final Outbox outbox;
     private final SendingRounds rounds;
+    private final OutboxRepository outboxRepository;
 
     /** When the next round of each organisation with open rows is due, by {@link System#nanoTime}. */
     private final Map<OrganisationId, Long> dueAt = new LinkedHashMap<>();
@@ -32,9 +33,15 @@ public class SendingLoop implements BackgroundWorker, Chore {
     private final Map<OrganisationId, Gathering> gatherings = new HashMap<>();
 
     @Inject
-    SendingLoop(Outbox outbox, OutboxSender sending, Clock clock, BackgroundExecutor background) {
+    SendingLoop(
+            Outbox outbox,
+            OutboxSender sending,
+            Clock clock,
+            BackgroundExecutor background,
+            OutboxRepository outboxRepository) {
         this.outbox = outbox;
         this.rounds = new SendingRounds(sending::round, background, clock);
+        this.outboxRepository = outboxRepository;
     }
 
     @Override
@@ -90,7 +97,7 @@ public class SendingLoop implements BackgroundWorker, Chore {
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> new OutboxRepository(session).any() ? look.now() : NEVER;
+        return look -> outboxRepository.any() ? look.now() : NEVER;
     }
 
     /** Takes up the statements that a restart or another web node left unsent. */

@@ -11,8 +11,6 @@ import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
-import org.hibernate.Session;
 
 /** Stores what became of a signed batch. Each change holds only while the rows still belong to that batch and are open. */
 @ApplicationScoped
@@ -22,32 +20,40 @@ class SettlingBatches {
     private final Events events;
     private final ReadModelQueries readModelQueries;
     private final Clock clock;
+    private final OutboxRepository outboxRepository;
 
     @Inject
-    SettlingBatches(Databases databases, SigningBatches signing, Events events, ReadModelQueries readModelQueries, Clock clock) {
+    SettlingBatches(
+            Databases databases,
+            SigningBatches signing,
+            Events events,
+            ReadModelQueries readModelQueries,
+            Clock clock,
+            OutboxRepository outboxRepository) {
         this.databases = databases;
         this.signing = signing;
         this.events = events;
         this.readModelQueries = readModelQueries;
         this.clock = clock;
+        this.outboxRepository = outboxRepository;
     }
 
     void submitted(OrganisationId organisation, List<OutboxRepository.Head> batches) {
         if (!batches.isEmpty()) {
-            change(organisation, session -> new OutboxRepository(session).submitted(batches, clock.millis()));
+            change(organisation, () -> outboxRepository.submitted(batches, clock.millis()));
         }
     }
 
     void expired(OrganisationId organisation, OutboxRepository.Head batch) {
-        change(organisation, session -> new OutboxRepository(session).unsign(batch.batchId(), clock.millis()));
+        change(organisation, () -> outboxRepository.unsign(batch.batchId(), clock.millis()));
     }
 
     /** The projection makes rows final. But data of the first release may hold rows that it has passed and that are open all the same. */
     void finishIfOverlooked(OrganisationId organisation, OutboxRepository.Head batch, long height) {
         if (clock.millis() > batch.notAfter()) {
-            change(organisation, session -> {
-                if (readModelQueries.cursor(session).height() >= height) {
-                    new OutboxRepository(session).madeFinal(List.of(batch.batchId()), height, clock.millis());
+            change(organisation, () -> {
+                if (readModelQueries.cursor().height() >= height) {
+                    outboxRepository.madeFinal(List.of(batch.batchId()), height, clock.millis());
                 }
             });
         }
@@ -55,37 +61,32 @@ class SettlingBatches {
 
     /** Refuses the decision that the chain names, and publishes that. Others in the batch are signed again, each alone, since more may be wrong; true if there are any. */
     boolean refused(OrganisationId organisation, OutboxRepository.Head batch, Refusal refusal) {
-        return databases.of(organisation, session -> {
-            List<OutboxRepository.Decision> decisions = new OutboxRepository(session).of(batch.batchId());
+        return databases.inTransaction(organisation, () -> {
+            List<OutboxRepository.Decision> decisions = outboxRepository.of(batch.batchId());
             List<OutboxRepository.Decision> others = new ArrayList<>();
             int entry = refusal.entry();
             for (OutboxRepository.Decision decision : decisions) {
                 if (refusal.reason() == Reason.COUNTERSIGNATURE) {
-                    signing.askForCountersignature(session, decision);
+                    signing.askForCountersignature(decision);
                 } else if (decisions.size() == 1
                         || (entry >= 0 && entry < decision.statements().size())) {
-                    new OutboxRepository(session)
-                            .refused(decision, new Refusal(refusal.reason(), entry, refusal.detail()), clock.millis());
-                    events.publish(
-                            session,
-                            new SubmissionRefused(
-                                    decision.id(),
-                                    decision.subject(),
-                                    refusal.reason().name(),
-                                    decision.createdBy()));
+                    outboxRepository.refused(
+                            decision, new Refusal(refusal.reason(), entry, refusal.detail()), clock.millis());
+                    events.publish(new SubmissionRefused(
+                            decision.id(), decision.subject(), refusal.reason().name(), decision.createdBy()));
                 } else {
                     others.add(decision);
                 }
                 entry -= decision.statements().size();
             }
-            signing.signEach(session, organisation, others);
+            signing.signEach(organisation, others);
             return !others.isEmpty();
         });
     }
 
-    private void change(OrganisationId organisation, Consumer<Session> change) {
-        databases.of(organisation, session -> {
-            change.accept(session);
+    private void change(OrganisationId organisation, Runnable change) {
+        databases.inTransaction(organisation, () -> {
+            change.run();
             return true;
         });
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -17,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
-import org.hibernate.Session;
 
 /**
  * Signs decisions. Sales that follow each other share a batch, because its signature and its place in a block cost more than they do. Other decisions
@@ -38,28 +38,39 @@ class SigningBatches {
     private final Clock clock;
     private final RandomGenerator random;
     private final HeldDecisions held;
+    private final KeyRepository keyRepository;
+    private final OutboxRepository outboxRepository;
 
     @Inject
-    SigningBatches(Keyring keyring, ChainGateway chain, Clock clock, RandomGenerator random, HeldDecisions held) {
+    SigningBatches(
+            Keyring keyring,
+            ChainGateway chain,
+            Clock clock,
+            RandomGenerator random,
+            HeldDecisions held,
+            KeyRepository keyRepository,
+            OutboxRepository outboxRepository) {
         this.held = held;
         this.keyring = keyring;
         this.chain = chain;
         this.clock = clock;
         this.random = random;
+        this.keyRepository = keyRepository;
+        this.outboxRepository = outboxRepository;
     }
 
     /** @param decisions oldest first */
-    void signTogether(Session session, OrganisationId organisation, List<OutboxRepository.Decision> decisions) {
-        sign(session, organisation, groups(held.holdWhereNeeded(session, decisions)));
+    void signTogether(OrganisationId organisation, List<OutboxRepository.Decision> decisions) {
+        sign(organisation, groups(held.holdWhereNeeded(decisions)));
     }
 
     /** For a decision that the chain sent back, because the brand's own key has changed or its signature has expired. */
-    void askForCountersignature(Session session, OutboxRepository.Decision decision) {
-        held.hold(session, decision);
+    void askForCountersignature(OutboxRepository.Decision decision) {
+        held.hold(decision);
     }
 
-    void signEach(Session session, OrganisationId organisation, List<OutboxRepository.Decision> decisions) {
-        sign(session, organisation, decisions.stream().map(List::of).toList());
+    void signEach(OrganisationId organisation, List<OutboxRepository.Decision> decisions) {
+        sign(organisation, decisions.stream().map(List::of).toList());
     }
 
     private static List<List<OutboxRepository.Decision>> groups(List<OutboxRepository.Decision> decisions) {
@@ -100,28 +111,28 @@ class SigningBatches {
         }
     }
 
-    private void sign(Session session, OrganisationId organisation, List<List<OutboxRepository.Decision>> groups) {
+    private void sign(OrganisationId organisation, List<List<OutboxRepository.Decision>> groups) {
         Map<String, BatchSigner> signers = new HashMap<>();
         long notAfter = Math.max(clock.millis(), chain.head().time()) + VALID_MILLIS;
         for (List<OutboxRepository.Decision> group : groups) {
             SignedBatch batch = signers.computeIfAbsent(
-                            group.getFirst().partyId(), party -> signer(session, organisation, party))
+                            group.getFirst().partyId(), party -> signer(organisation, party))
                     .sign(
                             OrganisationId.random(random).value(),
                             notAfter,
                             group.stream()
                                     .flatMap(decision -> decision.statements().stream())
                                     .toList());
-            new OutboxRepository(session).signed(group, batch, notAfter, clock.millis());
+            outboxRepository.signed(group, batch, notAfter, clock.millis());
         }
     }
 
-    private BatchSigner signer(Session session, OrganisationId organisation, String party) {
-        PartyKey key = session.find(PartyKey.class, party);
+    private BatchSigner signer(OrganisationId organisation, String party) {
+        PartyKey key = keyRepository.findPartyKey(party).orElseThrow();
         return new BatchSigner(
                 chain.genesis().chainId(),
                 key.partyId(),
                 key.keyId(),
-                SecretKey.ofSeed(keyring.seed(session, organisation, key)));
+                SecretKey.ofSeed(keyring.seed(organisation, key)));
     }
 }

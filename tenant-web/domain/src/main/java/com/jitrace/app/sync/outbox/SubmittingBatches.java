@@ -36,13 +36,20 @@ class SubmittingBatches {
     private final ChainGateway chain;
     private final BatchDeliveries deliveries;
     private final SettlingBatches settling;
+    private final OutboxRepository outboxRepository;
 
     @Inject
-    SubmittingBatches(Databases databases, ChainGateway chain, BatchDeliveries deliveries, SettlingBatches settling) {
+    SubmittingBatches(
+            Databases databases,
+            ChainGateway chain,
+            BatchDeliveries deliveries,
+            SettlingBatches settling,
+            OutboxRepository outboxRepository) {
         this.databases = databases;
         this.chain = chain;
         this.deliveries = deliveries;
         this.settling = settling;
+        this.outboxRepository = outboxRepository;
     }
 
     /** The rows are marked at the end, because a commit between two batches would give each a block of its own. */
@@ -96,7 +103,7 @@ class SubmittingBatches {
 
     private boolean isAnyShared(OrganisationId organisation, List<String> batchIds) {
         return !batchIds.isEmpty()
-                && databases.read(organisation, session -> new OutboxRepository(session).count(batchIds)) > batchIds.size();
+                && databases.readOnly(organisation, () -> outboxRepository.count(batchIds)) > batchIds.size();
     }
 
     private Step step(OrganisationId organisation, OutboxRepository.Head batch, Parcels parcels) {

@@ -19,18 +19,29 @@ public class AwaitingProjection {
     private final ChainGateway chain;
     private final BooleanSupplier isOnlyValidator;
     private final Databases databases;
+    private final BatchOwnerRepository batchOwnerRepository;
 
     @Inject
-    AwaitingProjection(ProjectionBarrier barrier, ChainGateway chain, PublicChainFacts facts, Databases databases) {
-        this(barrier, chain, facts::isOnlyValidator, databases);
+    AwaitingProjection(
+            ProjectionBarrier barrier,
+            ChainGateway chain,
+            PublicChainFacts facts,
+            Databases databases,
+            BatchOwnerRepository batchOwnerRepository) {
+        this(barrier, chain, facts::isOnlyValidator, databases, batchOwnerRepository);
     }
 
     AwaitingProjection(
-            ProjectionBarrier barrier, ChainGateway chain, BooleanSupplier isOnlyValidator, Databases databases) {
+            ProjectionBarrier barrier,
+            ChainGateway chain,
+            BooleanSupplier isOnlyValidator,
+            Databases databases,
+            BatchOwnerRepository batchOwnerRepository) {
         this.barrier = barrier;
         this.chain = chain;
         this.isOnlyValidator = isOnlyValidator;
         this.databases = databases;
+        this.batchOwnerRepository = batchOwnerRepository;
     }
 
     /** Returns when the read model has all that is final for anybody now, or after {@link #WAIT_MAX}. Call it outside transactions. */
@@ -50,7 +61,9 @@ public class AwaitingProjection {
         long head = chain.head().height();
         return isOnlyValidator.getAsBoolean() && barrier.awaitRouting(head, ROUTING_WAIT_MAX)
                 ? head
-                : databases.readControl(session ->
-                        session.find(ControlCursor.class, ControlCursor.ONLY).routedHeight());
+                : databases.readOnlyControl(() -> batchOwnerRepository
+                        .findControlCursor(ControlCursor.ONLY)
+                        .orElseThrow()
+                        .routedHeight());
     }
 }

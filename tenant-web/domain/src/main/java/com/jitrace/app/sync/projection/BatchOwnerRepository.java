@@ -2,6 +2,7 @@ package com.jitrace.app.sync.projection;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -16,35 +17,38 @@ import org.hibernate.Session;
 /** Finds the organisation that issued a batch of codes; a projection of the chain in the control database. */
 @ApplicationScoped
 public class BatchOwnerRepository {
+
     private static final long KNOWN_MAX = 100_000;
 
     private final Databases databases;
+    private final Session session;
 
     /** Only found owners are cached: they never change, while an unknown reference may be issued in the next block. */
     private final Cache<String, OrganisationId> known =
             Caffeine.newBuilder().maximumSize(KNOWN_MAX).build();
 
     @Inject
-    BatchOwnerRepository(Databases databases) {
+    BatchOwnerRepository(Databases databases, Session session) {
         this.databases = databases;
+        this.session = session;
     }
 
     /** The organisation that issued the batch; empty when the chain has no such batch, or its issuer is no organisation of this platform. */
     public Optional<OrganisationId> owner(String ref) {
         Optional<OrganisationId> before = Optional.ofNullable(known.getIfPresent(ref));
-        Optional<OrganisationId> owner = before.or(() -> databases.readControl(session ->
+        Optional<OrganisationId> owner = before.or(() -> databases.readOnlyControl(() ->
                 Optional.ofNullable(session.find(BatchReference.class, ref)).map(BatchReference::organisation)));
         owner.ifPresent(organisation -> known.put(ref, organisation));
         return owner;
     }
 
     long height() {
-        return databases.control(
-                session -> session.find(ControlCursor.class, ControlCursor.ONLY).height());
+        return databases.inControlTransaction(
+                () -> session.find(ControlCursor.class, ControlCursor.ONLY).height());
     }
 
     /** Stores the owners of the batches that a block issues, in a transaction on the control database. */
-    static void apply(Session session, BlockPart block) {
+    void apply(BlockPart block) {
         for (EntryPosition line : block.entries()) {
             if (line.statement() instanceof Issue issue) {
                 Party brand = session.find(Party.class, issue.brand());
@@ -53,5 +57,13 @@ public class BatchOwnerRepository {
                 }
             }
         }
+    }
+
+    Optional<ControlCursor> findControlCursor(int id) {
+        return Optional.ofNullable(session.find(ControlCursor.class, id));
+    }
+
+    Optional<ControlCursor> lockControlCursor(int id) {
+        return RowLocks.lock(session, ControlCursor.class, id);
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -12,7 +12,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Applies certified blocks to an organisation's database: its read model, its outbox and its event log. */
 @ApplicationScoped
@@ -20,42 +19,54 @@ class BlockProjection {
     private final ReadModelQueries readModelQueries;
     private final Outbox outbox;
     private final Events events;
-    private final Partners partners;
+
     private final QueryCache cache;
+    private final PartnershipRepository partnershipRepository;
+    private final BlockWriter.Factory blockWriterFactory;
 
     @Inject
-    BlockProjection(ReadModelQueries readModelQueries, Outbox outbox, Events events, Partners partners, QueryCache cache) {
+    BlockProjection(
+            ReadModelQueries readModelQueries,
+            Outbox outbox,
+            Events events,
+            QueryCache cache,
+            PartnershipRepository partnershipRepository,
+            BlockWriter.Factory blockWriterFactory) {
         this.cache = cache;
         this.readModelQueries = readModelQueries;
         this.outbox = outbox;
         this.events = events;
-        this.partners = partners;
+
+        this.partnershipRepository = partnershipRepository;
+        this.blockWriterFactory = blockWriterFactory;
     }
 
     /** Call it when another web node has applied blocks, so that this one does not answer from what it cached before them. */
-    void appliedElsewhere(Session session) {
-        cache.recheck(session);
+    void appliedElsewhere() {
+        cache.recheck();
     }
 
     /** Call it in a transaction, when another read model has taken the place of the last. */
-    void replaced(Session session) {
-        cache.invalidate(session);
+    void replaced() {
+        cache.invalidate();
     }
 
-    void apply(Session session, BlockAudienceRepository.Parties parties, List<BlockPart> blocks) {
+    void apply(BlockAudienceRepository.Parties parties, List<BlockPart> blocks) {
         // a brand may have thousands of partners, and events about goods do not ask for them
         boolean onlyGoods = blocks.stream()
                 .flatMap(block -> block.entries().stream())
                 .allMatch(line -> line.statement() instanceof Event);
         Visibility slice =
-                new Visibility(parties.own(), parties.brands(), onlyGoods ? Set.of() : partners.ids(session));
+                new Visibility(parties.own(), parties.brands(), onlyGoods ? Set.of() : partnershipRepository.ids());
         for (BlockPart block : blocks) {
-            events.publishBlock(session, block.height(), new BlockWriter(readModelQueries, session, slice, block).write());
+            events.publishBlock(
+                    block.height(),
+                    blockWriterFactory.create(readModelQueries, slice, block).write());
             List<String> ours = block.entries().stream()
                     .filter(line -> line.place() == 0 && slice.own().contains(line.author()))
                     .map(line -> line.batch().batchId())
                     .toList();
-            outbox.markFinal(session, ours, block.height());
+            outbox.markFinal(ours, block.height());
         }
     }
 }

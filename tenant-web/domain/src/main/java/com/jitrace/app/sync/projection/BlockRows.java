@@ -1,16 +1,18 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.CertifiedBatch;
-import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunQueries;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunTableRepository;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,9 +26,15 @@ import org.hibernate.Session;
 /** The rows that one block changes in a read model, collected so that many are written by one statement. */
 final class BlockRows {
     private final ReadModelQueries readModelQueries;
-    private final Session session;
+
     private final RunBuffer runs;
-    private final SumWriter sums = new SumWriter();
+    private final Session session;
+    private final ProjectionRepository projectionRepository;
+
+    private final BatchQueries batchQueries;
+    private final ItemEventRepository itemEventRepository;
+    private final UnitRepository unitRepository;
+    private final SumWriter sums;
     private final List<ItemEvent> steps = new ArrayList<>();
     private final Map<String, Boolean> ownBatches = new HashMap<>();
     private final Map<String, Optional<RecallFlag>> unitRecalls = new HashMap<>();
@@ -34,10 +42,24 @@ final class BlockRows {
     private final Set<String> unknownUnits = new HashSet<>();
     private boolean copiedRecall;
 
-    BlockRows(ReadModelQueries readModelQueries, Session session) {
-        this.readModelQueries = readModelQueries;
+    BlockRows(
+            ProjectionRepository projectionRepository,
+            ShipmentRepository.Factory shipmentRepositoryFactory,
+            BatchQueries batchQueries,
+            ItemEventRepository itemEventRepository,
+            ReadModelQueries readModelQueries,
+            RunTableRepository runTableRepository,
+            UnitRepository unitRepository,
+            Session session) {
+        this.projectionRepository = projectionRepository;
+        this.sums = new SumWriter(projectionRepository, shipmentRepositoryFactory, batchQueries);
+        this.batchQueries = batchQueries;
+        this.itemEventRepository = itemEventRepository;
+        this.unitRepository = unitRepository;
         this.session = session;
-        this.runs = new RunBuffer(session, RunQueries.READ_MODEL);
+        this.readModelQueries = readModelQueries;
+
+        this.runs = new RunBuffer(readModelQueries, runTableRepository, RunTable.READ_MODEL);
     }
 
     Session session() {
@@ -58,7 +80,7 @@ final class BlockRows {
 
     /** Stores the recall of items that have left a recalled unit. */
     void addCopy(RecallFlag flag) {
-        session.persist(flag);
+        projectionRepository.insert(flag);
         copiedRecall = true;
     }
 
@@ -71,7 +93,7 @@ final class BlockRows {
         runs.preload(items);
         Set<String> refs = items.stream().map(BatchItems::batch).collect(Collectors.toSet());
         if (refs.size() > 1) {
-            CertifiedBatch.productsByRef(session, refs).keySet().forEach(ref -> ownBatches.put(ref, true));
+            batchQueries.productsByRef(refs).keySet().forEach(ref -> ownBatches.put(ref, true));
         }
     }
 
@@ -79,33 +101,29 @@ final class BlockRows {
     void preloadUnits(List<String> ids) {
         if (ids.size() > 1) {
             unknownUnits.addAll(ids);
-            Sql.of("SELECT id FROM rm_unit WHERE id IN (?)", ids).texts(session).forEach(unknownUnits::remove);
+            projectionRepository.knownUnits(ids).forEach(unknownUnits::remove);
         }
     }
 
     /** If it is empty, the caller creates the unit. */
     Optional<PackedUnit> unitToPack(String id) {
-        return unknownUnits.remove(id) ? Optional.empty() : new UnitRepository(session).find(id);
+        return unknownUnits.remove(id) ? Optional.empty() : unitRepository.find(id);
     }
 
     /** Whether this organisation issued the batch. */
     boolean isOwn(String ref) {
         return ownBatches.computeIfAbsent(
-                ref, unknown -> readModelQueries.batch(session, ref).isPresent());
+                ref, unknown -> readModelQueries.batch(ref).isPresent());
     }
 
     /** The oldest recall in force of a unit, or of one around it. */
     Optional<RecallFlag> recallOf(String unit) {
         if (anyUnitRecalled.isEmpty()) {
-            anyUnitRecalled =
-                    Optional.of(Sql.of("SELECT COUNT(*) FROM rm_recall WHERE scope = 'unit' AND lifted_at = 0")
-                                    .number(session)
-                            > 0);
+            anyUnitRecalled = Optional.of(projectionRepository.hasUnitRecall());
         }
         return anyUnitRecalled.get()
                 ? unitRecalls.computeIfAbsent(
-                        unit,
-                        unknown -> new UnitRepository(session).recalls(unit).stream().findFirst())
+                        unit, unknown -> unitRepository.recalls(unit).stream().findFirst())
                 : Optional.empty();
     }
 
@@ -115,11 +133,56 @@ final class BlockRows {
      */
     void flush() {
         runs.flush();
-        new ItemEventRepository(session).insert(steps);
+        itemEventRepository.insert(steps);
         steps.clear();
         unitRecalls.clear();
         anyUnitRecalled = Optional.empty();
-        session.flush();
-        session.clear();
+        projectionRepository.flush();
+        projectionRepository.clear();
+    }
+
+    /** Holds what each {@link BlockRows} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final ProjectionRepository projectionRepository;
+
+        private final BatchQueries batchQueries;
+        private final ItemEventRepository itemEventRepository;
+        private final ReadModelQueries readModelQueries;
+        private final RunTableRepository runTableRepository;
+        private final UnitRepository unitRepository;
+        private final Session session;
+
+        @Inject
+        Factory(
+                ProjectionRepository projectionRepository,
+                ShipmentRepository.Factory shipmentRepositoryFactory,
+                BatchQueries batchQueries,
+                ItemEventRepository itemEventRepository,
+                ReadModelQueries readModelQueries,
+                RunTableRepository runTableRepository,
+                UnitRepository unitRepository,
+                Session session) {
+            this.projectionRepository = projectionRepository;
+            this.sums = new SumWriter(projectionRepository, shipmentRepositoryFactory, batchQueries);
+            this.batchQueries = batchQueries;
+            this.itemEventRepository = itemEventRepository;
+            this.readModelQueries = readModelQueries;
+            this.runTableRepository = runTableRepository;
+            this.unitRepository = unitRepository;
+            this.session = session;
+        }
+
+        BlockRows create() {
+            return new BlockRows(
+                    projectionRepository,
+                    shipmentRepositoryFactory,
+                    batchQueries,
+                    itemEventRepository,
+                    readModelQueries,
+                    runTableRepository,
+                    unitRepository,
+                    session);
+        }
     }
 }

@@ -9,8 +9,10 @@ import com.jitrace.app.sync.readmodel.CertifiedParty;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.app.sync.routing.PackingList;
@@ -47,6 +49,8 @@ import com.jitrace.chain.entry.Ship;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.entry.Stock;
 import com.jitrace.chain.entry.ValidatorChange;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,17 +61,36 @@ final class BlockWriter {
     private static final int CASES_TOGETHER_MAX = 5_000;
 
     private final ReadModelQueries readModelQueries;
-    private final Session session;
+
     private final Visibility slice;
     private final BlockPart block;
     private final BlockRows rows;
+    private final Session session;
+    private final ProjectionRepository projectionRepository;
+    private final CertifiedOwnKey certifiedOwnKey;
+    private final PartQueries partQueries;
+    private final UnitRepository unitRepository;
 
-    BlockWriter(ReadModelQueries readModelQueries, Session session, Visibility slice, BlockPart block) {
-        this.readModelQueries = readModelQueries;
+    BlockWriter(
+            BlockRows.Factory blockRowsFactory,
+            ProjectionRepository projectionRepository,
+            CertifiedOwnKey certifiedOwnKey,
+            PartQueries partQueries,
+            UnitRepository unitRepository,
+            Session session,
+            ReadModelQueries readModelQueries,
+            Visibility slice,
+            BlockPart block) {
+        this.projectionRepository = projectionRepository;
+        this.certifiedOwnKey = certifiedOwnKey;
+        this.partQueries = partQueries;
+        this.unitRepository = unitRepository;
         this.session = session;
+        this.readModelQueries = readModelQueries;
+
         this.slice = slice;
         this.block = block;
-        this.rows = new BlockRows(readModelQueries, session);
+        this.rows = blockRowsFactory.create();
     }
 
     /** Returns an event for each entry that concerns the organisation. */
@@ -81,8 +104,8 @@ final class BlockWriter {
             next += writeFrom(next, events);
         }
         rows.flush();
-        rows.sums().write(session, block.time());
-        Cursor cursor = readModelQueries.cursor(session);
+        rows.sums().write(block.time());
+        Cursor cursor = readModelQueries.cursor();
         cursor.moveTo(block.height(), block.time());
         if (rows.hasCopiedRecall()
                 || block.entries().stream()
@@ -125,9 +148,10 @@ final class BlockWriter {
     private Optional<EntryCertified> write(EntryPosition line) {
         PackingList list = block.packingLists().get(line.leaf());
         if (list != null && line.statement() instanceof Ship ship) {
-            new PackingListWriter(rows).write(list, ship.from().orElse(line.author()));
+            new PackingListWriter(rows)
+                    .write(projectionRepository, list, ship.from().orElse(line.author()));
         }
-        Journal journal = new Journal(rows, slice, line);
+        Journal journal = new Journal(projectionRepository, unitRepository, rows, slice, line);
         write(line.statement(), journal);
         return journal.seen().event(line.statement(), line, slice);
     }
@@ -137,10 +161,12 @@ final class BlockWriter {
             case Governed governed -> writeGoverned(governed, journal);
             case Declaration declaration -> writeDeclaration(declaration, journal);
             case Movement movement ->
-                new MovementWriter(journal, new CorrectionWriter(readModelQueries, session, journal)).write(movement);
-            case Packing packing -> new PackingWriter(journal, rows).write(packing);
-            case Building building -> new BuildingWriter(readModelQueries, session, slice, journal).write(building);
-            case Stock stock -> new StockWriter(session, slice, journal).write(stock);
+                new MovementWriter(journal, new CorrectionWriter(readModelQueries, journal)).write(movement);
+            case Packing packing -> new PackingWriter(projectionRepository, journal, rows).write(packing);
+            case Building building ->
+                new BuildingWriter(projectionRepository, partQueries, session, readModelQueries, slice, journal)
+                        .write(building);
+            case Stock stock -> new StockWriter(projectionRepository, partQueries, slice, journal).write(stock);
             case Ownership ownership -> new OwnershipWriter(journal).write(ownership);
             case Recalling recalling -> writeRecalling(recalling, journal);
             case Evidence evidence -> readFromTheChainOnly();
@@ -152,7 +178,7 @@ final class BlockWriter {
         switch (governed) {
             case Party party -> {
                 journal.seen().about(party.party());
-                if (readModelQueries.party(session, party.party()).isEmpty()) {
+                if (readModelQueries.party(party.party()).isEmpty()) {
                     writeParty(party.party(), party.kind(), party.name(), author);
                 }
             }
@@ -203,7 +229,7 @@ final class BlockWriter {
                 seen.about(change.brand());
                 if (slice.own().contains(change.brand())) {
                     seen.concerned();
-                    new CertifiedOwnKey(session).apply(change, block.time());
+                    certifiedOwnKey.apply(change, block.time());
                 }
             }
         }
@@ -214,7 +240,8 @@ final class BlockWriter {
     }
 
     private void writeRevocation(Revoke revoke, SeenOfEntry seen) {
-        CertifiedAuthorisation known = session.find(CertifiedAuthorisation.class, revoke.auth());
+        CertifiedAuthorisation known =
+                projectionRepository.findAuthorisation(revoke.auth()).orElse(null);
         if (known != null) {
             known.revoke(block.time());
             seen.concerned();
@@ -225,11 +252,7 @@ final class BlockWriter {
 
     /** A partner of the second tier knows only the id of the authorisation above its own. */
     private void revokeBelow(String parent, SeenOfEntry seen) {
-        for (CertifiedAuthorisation below : session.createQuery(
-                        "from CertifiedAuthorisation a where a.parent = :parent and a.revokedAt = 0",
-                        CertifiedAuthorisation.class)
-                .setParameter("parent", parent)
-                .list()) {
+        for (CertifiedAuthorisation below : projectionRepository.authorisationsBelow(parent)) {
             below.revoke(block.time());
             seen.concerned();
             seen.about(parent);
@@ -240,7 +263,7 @@ final class BlockWriter {
     private void writeRecalling(Recalling recalling, Journal journal) {
         if (slice.brands().contains(journal.line().author())) {
             journal.seen().concerned();
-            RecallWriter recalls = new RecallWriter(readModelQueries, session, journal);
+            RecallWriter recalls = new RecallWriter(projectionRepository, readModelQueries, journal);
             switch (recalling) {
                 case Recall recall -> recalls.write(recall);
                 case Lift lift -> recalls.write(lift);
@@ -250,7 +273,7 @@ final class BlockWriter {
 
     private void writeLot(Lot lot, EntryPosition line) {
         if (slice.own().contains(line.author())) {
-            session.persist(
+            projectionRepository.insert(
                     new CertifiedLot(lot.lot(), lot.product(), lot.lotCommit().orElse(""), line.leaf()));
         }
     }
@@ -258,7 +281,7 @@ final class BlockWriter {
     private void writeParty(String party, String kind, Optional<String> name, String author) {
         boolean mine = slice.own().contains(party) || slice.partners().contains(party);
         if (mine || slice.own().contains(author)) {
-            session.persist(new CertifiedParty(party, kind, name.orElse(null), block.height()));
+            projectionRepository.insert(new CertifiedParty(party, kind, name.orElse(null), block.height()));
         }
     }
 
@@ -266,9 +289,10 @@ final class BlockWriter {
         if (!slice.own().contains(licence.brand()) && !slice.own().contains(author)) {
             return;
         }
-        CertifiedLicence known = session.find(CertifiedLicence.class, licence.licence());
+        CertifiedLicence known =
+                projectionRepository.findLicence(licence.licence()).orElse(null);
         if (known == null) {
-            session.persist(
+            projectionRepository.insert(
                     new CertifiedLicence(licence.licence(), licence.brand(), licence.granted(), licence.until()));
         } else {
             known.regrant(licence.granted(), licence.until());
@@ -279,9 +303,10 @@ final class BlockWriter {
         if (!slice.own().contains(author)) {
             return;
         }
-        CertifiedProduct known = session.find(CertifiedProduct.class, product.product());
+        CertifiedProduct known =
+                projectionRepository.findProduct(product.product()).orElse(null);
         if (known == null) {
-            session.persist(new CertifiedProduct(product.product(), author, product.sheet(), leaf));
+            projectionRepository.insert(new CertifiedProduct(product.product(), author, product.sheet(), leaf));
         } else {
             known.newSheet(product.sheet(), leaf);
         }
@@ -290,7 +315,7 @@ final class BlockWriter {
     private void writeAuthorisation(Authorise given, String author) {
         boolean passedOn = slice.partners().contains(author) && slice.partners().contains(given.to());
         if (slice.own().contains(author) || slice.own().contains(given.to()) || passedOn) {
-            session.persist(new CertifiedAuthorisation(
+            projectionRepository.insert(new CertifiedAuthorisation(
                             given.auth(),
                             author,
                             given.to(),
@@ -304,12 +329,13 @@ final class BlockWriter {
     }
 
     private void writeIssue(Issue issue, long leaf) {
-        CertifiedLicence licence = session.find(CertifiedLicence.class, issue.licence());
+        CertifiedLicence licence =
+                projectionRepository.findLicence(issue.licence()).orElse(null);
         if (licence != null) {
             licence.use(issue.count());
         }
         if (slice.own().contains(issue.brand())) {
-            session.persist(new CertifiedBatch(
+            projectionRepository.insert(new CertifiedBatch(
                     issue.batch(),
                     issue.brand(),
                     issue.product(),
@@ -329,6 +355,46 @@ final class BlockWriter {
                             new Run(0, issue.count() - 1, ItemState.UNTOLD),
                             ItemState.UNTOLD.withStatus(ItemState.ISSUED),
                             block.time());
+        }
+    }
+
+    /** Holds what each {@link BlockWriter} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final BlockRows.Factory blockRowsFactory;
+        private final ProjectionRepository projectionRepository;
+        private final CertifiedOwnKey certifiedOwnKey;
+        private final PartQueries partQueries;
+        private final UnitRepository unitRepository;
+        private final Session session;
+
+        @Inject
+        Factory(
+                BlockRows.Factory blockRowsFactory,
+                ProjectionRepository projectionRepository,
+                CertifiedOwnKey certifiedOwnKey,
+                PartQueries partQueries,
+                UnitRepository unitRepository,
+                Session session) {
+            this.blockRowsFactory = blockRowsFactory;
+            this.projectionRepository = projectionRepository;
+            this.certifiedOwnKey = certifiedOwnKey;
+            this.partQueries = partQueries;
+            this.unitRepository = unitRepository;
+            this.session = session;
+        }
+
+        BlockWriter create(ReadModelQueries readModelQueries, Visibility slice, BlockPart block) {
+            return new BlockWriter(
+                    blockRowsFactory,
+                    projectionRepository,
+                    certifiedOwnKey,
+                    partQueries,
+                    unitRepository,
+                    session,
+                    readModelQueries,
+                    slice,
+                    block);
         }
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
@@ -19,17 +19,27 @@ import org.hibernate.Session;
  */
 final class BuildingWriter {
     private final ReadModelQueries readModelQueries;
-    private final Session session;
+
     private final Visibility slice;
     private final Journal journal;
     private final PartQueries genealogy;
+    private final Session session;
+    private final ProjectionRepository projectionRepository;
 
-    BuildingWriter(ReadModelQueries readModelQueries, Session session, Visibility slice, Journal journal) {
-        this.readModelQueries = readModelQueries;
+    BuildingWriter(
+            ProjectionRepository projectionRepository,
+            PartQueries partQueries,
+            Session session,
+            ReadModelQueries readModelQueries,
+            Visibility slice,
+            Journal journal) {
+        this.projectionRepository = projectionRepository;
         this.session = session;
+        this.readModelQueries = readModelQueries;
+
         this.slice = slice;
         this.journal = journal;
-        this.genealogy = new PartQueries(session);
+        this.genealogy = partQueries;
     }
 
     void write(Building building) {
@@ -37,7 +47,7 @@ final class BuildingWriter {
         String author = journal.line().author();
         String ref = building.item().batch();
         int index = building.item().index();
-        boolean told = sees(ref, readModelQueries.state(session, ref, index));
+        boolean told = sees(ref, readModelQueries.state(ref, index));
         journal.items(step, "", ref, List.of(new Run.Span(index, index)), UnaryOperator.identity());
         boolean in = building instanceof Assemble;
         UnaryOperator<ItemState> after = state -> in
@@ -55,7 +65,7 @@ final class BuildingWriter {
             for (Run.Span all : spans) {
                 for (Run.Span parts : told ? List.of(all) : seen(items.batch(), all)) {
                     if (in) {
-                        session.persist(PartUse.in(items.batch(), parts, ref, index, deed));
+                        projectionRepository.insert(PartUse.in(items.batch(), parts, ref, index, deed));
                     } else {
                         takeOut(items.batch(), parts, building, deed);
                     }
@@ -63,26 +73,27 @@ final class BuildingWriter {
             }
             journal.items(step, "", items.batch(), spans, after);
         }
-        StockWriter stock = new StockWriter(session, slice, journal);
+        StockWriter stock = new StockWriter(projectionRepository, genealogy, slice, journal);
         String name = building.item().toString();
         for (Building.Quantity some : building.parts().stock()) {
             StockEvent.Flow flow =
                     in ? new StockEvent.Flow(author, name, some.qty()) : new StockEvent.Flow(name, author, some.qty());
             stock.write(some.lot(), step, flow, told);
         }
-        session.flush();
+        projectionRepository.flush();
     }
 
     private boolean sees(String ref, ItemState state) {
         return slice.own().contains(journal.line().author())
-                || readModelQueries.batch(session, ref).isPresent()
+                || readModelQueries.batch(ref).isPresent()
                 || slice.holds(state);
     }
 
     /** The parts that this organisation may see although it may not see the item; neighbours in one span. */
     private List<Run.Span> seen(String ref, Run.Span parts) {
         List<Run.Span> left = List.of(parts);
-        for (Run run : Run.within(readModelQueries.runs(session, ref, parts.first(), parts.last()), parts.first(), parts.last())) {
+        for (Run run :
+                Run.within(readModelQueries.runs(ref, parts.first(), parts.last()), parts.first(), parts.last())) {
             if (!sees(ref, run.state())) {
                 left = left.stream()
                         .flatMap(span -> span.without(run.span()).stream())
@@ -102,6 +113,6 @@ final class BuildingWriter {
                     untold.stream().flatMap(span -> span.without(gone).stream()).toList();
             use.takeOut(gone, deed).forEach(session::persist);
         }
-        untold.forEach(span -> session.persist(PartUse.out(ref, span, parentRef, parentIndex, deed)));
+        untold.forEach(span -> projectionRepository.insert(PartUse.out(ref, span, parentRef, parentIndex, deed)));
     }
 }

@@ -6,18 +6,19 @@ import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.NetworkState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 
 /** Keeps the databases with the one chain whose records they hold. */
 @ApplicationScoped
 public class ChainOfDatabases {
     private final ChainGateway chain;
     private final Databases databases;
+    private final BatchOwnerRepository batchOwnerRepository;
 
     @Inject
-    ChainOfDatabases(ChainGateway chain, Databases databases) {
+    ChainOfDatabases(ChainGateway chain, Databases databases, BatchOwnerRepository batchOwnerRepository) {
         this.chain = chain;
         this.databases = databases;
+        this.batchOwnerRepository = batchOwnerRepository;
     }
 
     /**
@@ -28,9 +29,9 @@ public class ChainOfDatabases {
         String here = chain.genesis().chainId();
         NetworkState network = chain.network();
         boolean alone = network.validating() && network.validators().size() == 1;
-        databases.control(session -> {
+        databases.inControlTransaction(() -> {
             ControlCursor cursor =
-                    session.find(ControlCursor.class, ControlCursor.ONLY, LockModeType.PESSIMISTIC_WRITE);
+                    batchOwnerRepository.lockControlCursor(ControlCursor.ONLY).orElseThrow();
             String known = cursor.chainId().orElse(here);
             if (!known.equals(here)) {
                 throw new StartRefused("The databases belong to the chain " + known + ", and this node holds the chain "

@@ -10,7 +10,6 @@ import com.jitrace.chain.entry.Correct;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /**
  * Writes corrections. Items that no later entry touched get back the state before the corrected entry; for all others the correction is only a step
@@ -18,17 +17,17 @@ import org.hibernate.Session;
  */
 final class CorrectionWriter {
     private final ReadModelQueries readModelQueries;
-    private final Session session;
+
     private final Journal journal;
 
-    CorrectionWriter(ReadModelQueries readModelQueries, Session session, Journal journal) {
+    CorrectionWriter(ReadModelQueries readModelQueries, Journal journal) {
         this.readModelQueries = readModelQueries;
-        this.session = session;
+
         this.journal = journal;
     }
 
     void items(Correct correct, Journal.Step step, String ref, Run.Span span) {
-        List<ItemEvent> corrected = readModelQueries.stepsOf(session, correct.entry().toString()).stream()
+        List<ItemEvent> corrected = readModelQueries.stepsOf(correct.entry().toString()).stream()
                 .filter(event -> event.viaUnit().isEmpty() && event.ref().equals(ref))
                 .toList();
         List<Run.Span> rest = new ArrayList<>(List.of(span));
@@ -50,7 +49,7 @@ final class CorrectionWriter {
         corrected.ifPresent(event -> unit.heldAs(event.prior()));
         List<ItemEvent> steps = corrected.isEmpty()
                 ? List.of()
-                : readModelQueries.stepsOf(session, correct.entry().toString());
+                : readModelQueries.stepsOf(correct.entry().toString());
         journal.contents(unit.id()).forEach(row -> {
             for (Run run :
                     Run.within(List.of(row.run()), row.run().first(), row.run().last())) {
@@ -84,7 +83,7 @@ final class CorrectionWriter {
         List<Run.Span> left =
                 span.and(new Run.Span(event.first(), event.last())).stream().toList();
         for (Run.Span touched :
-                readModelQueries.touchedSince(session, event, journal.line().leaf())) {
+                readModelQueries.touchedSince(event, journal.line().leaf())) {
             left = without(left, touched);
         }
         return left;

@@ -23,7 +23,7 @@ class FollowingChore implements Chore {
     @Override
     public Schedule schedule(OrganisationId organisation) {
         long dueHeight = progress.of(organisation).dueHeight();
-        return (session, look) -> readModelQueries.cursor(session).height() < dueHeight ? look.now() : NEVER;
+        return look -> readModelQueries.cursor().height() < dueHeight ? look.now() : NEVER;
     }
 
     @Override

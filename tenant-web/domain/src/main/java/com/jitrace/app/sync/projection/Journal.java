@@ -16,7 +16,6 @@ import com.jitrace.chain.entry.Ranges;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.hibernate.Session;
 
 /** Applies one certified statement to the states and journeys of items and units, as far as this organisation may see them. */
 final class Journal {
@@ -43,16 +42,25 @@ final class Journal {
     }
 
     private final BlockRows rows;
-    private final Session session;
+
     private final Visibility slice;
     private final EntryPosition line;
+    private final ProjectionRepository projectionRepository;
+    private final UnitRepository unitRepository;
     private final SeenOfEntry seen = new SeenOfEntry();
     private int part;
     private int flags;
 
-    Journal(BlockRows rows, Visibility slice, EntryPosition line) {
+    Journal(
+            ProjectionRepository projectionRepository,
+            UnitRepository unitRepository,
+            BlockRows rows,
+            Visibility slice,
+            EntryPosition line) {
+        this.projectionRepository = projectionRepository;
+        this.unitRepository = unitRepository;
         this.rows = rows;
-        this.session = rows.session();
+
         this.slice = slice;
         this.line = line;
     }
@@ -70,7 +78,7 @@ final class Journal {
     }
 
     UnitRepository units() {
-        return new UnitRepository(session);
+        return unitRepository;
     }
 
     /**
@@ -161,7 +169,7 @@ final class Journal {
 
     /** Adds a step to a unit's history; call it before the unit is changed, because the step stores the state before the entry. */
     void unit(Step step, PackedUnit unit) {
-        session.persist(
+        projectionRepository.insert(
                 new UnitEvent(new UnitEvent.Id(line.leaf(), unit.id()), step.act(), line.author(), step.to(), unit)
                         .of(line.entry(), line.time()));
         unit.touched(line.leaf());

@@ -17,8 +17,10 @@ import java.util.stream.Collectors;
 final class PackingWriter {
     private final Journal journal;
     private final BlockRows rows;
+    private final ProjectionRepository projectionRepository;
 
-    PackingWriter(Journal journal, BlockRows rows) {
+    PackingWriter(ProjectionRepository projectionRepository, Journal journal, BlockRows rows) {
+        this.projectionRepository = projectionRepository;
         this.journal = journal;
         this.rows = rows;
     }
@@ -28,7 +30,7 @@ final class PackingWriter {
         PackedUnit unit = rows.unitToPack(packing.unit())
                 .orElseGet(() -> new PackedUnit(packing.unit(), journal.line().author()));
         journal.unit(step, unit);
-        rows.session().persist(unit);
+        projectionRepository.insertUnit(unit);
         ItemState.Custody held = journal.units().around(unit.id()).getLast().custody();
         boolean in = packing instanceof Pack;
         UnaryOperator<ItemState> after = state -> state.withStatus(ItemState.RELEASED)

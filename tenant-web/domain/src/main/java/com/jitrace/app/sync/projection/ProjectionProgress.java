@@ -29,12 +29,14 @@ public class ProjectionProgress {
     }
 
     private final Databases databases;
+    private final BlockAudienceRepository blockAudienceRepository;
     private final Map<OrganisationId, Long> dueHeights = new ConcurrentHashMap<>();
     private volatile Block routed = new Block(0, 0);
 
     @Inject
-    ProjectionProgress(Databases databases) {
+    ProjectionProgress(Databases databases, BlockAudienceRepository blockAudienceRepository) {
         this.databases = databases;
+        this.blockAudienceRepository = blockAudienceRepository;
     }
 
     void routed(long height, long time, Map<OrganisationId, BlockAudienceRepository.Share> concerned) {
@@ -53,9 +55,8 @@ public class ProjectionProgress {
     }
 
     private long storedDueHeight(OrganisationId organisation) {
-        return databases.control(session -> {
-            BlockAudienceRepository audience = new BlockAudienceRepository(session);
-            return audience.lastHeight(audience.parties(organisation));
+        return databases.inControlTransaction(() -> {
+            return blockAudienceRepository.lastHeight(blockAudienceRepository.parties(organisation));
         });
     }
 }

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
-import org.hibernate.Session;
 
 /** Applies the routed blocks that one organisation's read model lacks; one thread at a time for each organisation. */
 @ApplicationScoped
@@ -35,20 +34,27 @@ class ReadModelFollower {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final BlockProjection projection;
+    private final BlockAudienceRepository blockAudienceRepository;
     private final Map<OrganisationId, Position> positions = new ConcurrentHashMap<>();
 
     @Inject
-    ReadModelFollower(ParsedBlocks blocks, Databases databases, ReadModelQueries readModelQueries, BlockProjection projection) {
+    ReadModelFollower(
+            ParsedBlocks blocks,
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            BlockProjection projection,
+            BlockAudienceRepository blockAudienceRepository) {
         this.blocks = blocks;
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.projection = projection;
+        this.blockAudienceRepository = blockAudienceRepository;
     }
 
     /** Drops what was cached from the former read model, and goes on from the cursor of the new one. */
     void replaced(OrganisationId organisation) {
-        databases.of(organisation, session -> {
-            projection.replaced(session);
+        databases.inTransaction(organisation, () -> {
+            projection.replaced();
             return true;
         });
         follow(organisation, true);
@@ -60,8 +66,8 @@ class ReadModelFollower {
         position.lock.lock();
         try {
             long height = recheck || position.height.isEmpty()
-                    ? databases.of(
-                            organisation, session -> readModelQueries.cursor(session).height())
+                    ? databases.inTransaction(
+                            organisation, () -> readModelQueries.cursor().height())
                     : position.height.getAsLong();
             position.height = OptionalLong.of(followFrom(organisation, height));
         } finally {
@@ -73,27 +79,28 @@ class ReadModelFollower {
         long height = expected;
         while (true) {
             long from = height;
-            Due due = databases.readControl(session -> due(session, organisation, from));
+            Due due = databases.readOnlyControl(() -> due(organisation, from));
             if (due.blocks().isEmpty()) {
                 return height;
             }
-            height = databases.of(organisation, session -> apply(session, due, from));
+            height = databases.inTransaction(organisation, () -> apply(due, from));
             if (!due.more() && height > from) {
                 return height;
             }
         }
     }
 
-    Due due(Session control, OrganisationId organisation, long after) {
-        BlockAudienceRepository audience = new BlockAudienceRepository(control);
-        BlockAudienceRepository.Parties parties = audience.parties(organisation);
+    Due due(OrganisationId organisation, long after) {
+
+        BlockAudienceRepository.Parties parties = blockAudienceRepository.parties(organisation);
         List<BlockPart> parts = new ArrayList<>();
         BlockLimit limit = new BlockLimit();
         // another node may have routed blocks that this one does not have yet
-        for (Map.Entry<Long, BitSet> block : audience.after(parties, after, BlockLimit.BLOCKS_MAX)
+        for (Map.Entry<Long, BitSet> block : blockAudienceRepository
+                .after(parties, after, BlockLimit.BLOCKS_MAX)
                 .headMap(blocks.head().height(), true)
                 .entrySet()) {
-            parts.add(audience.part(blocks.at(block.getKey()), block.getValue(), parties));
+            parts.add(blockAudienceRepository.part(blocks.at(block.getKey()), block.getValue(), parties));
             limit.count(parts.getLast());
             if (limit.isReached()) {
                 break;
@@ -103,15 +110,14 @@ class ReadModelFollower {
     }
 
     /** Returns the cursor's new height. */
-    private long apply(Session session, Due due, long expected) {
-        long height = readModelQueries.cursorToMove(session).height();
+    private long apply(Due due, long expected) {
+        long height = readModelQueries.cursorToMove().height();
         if (height < expected) {
             return height;
         } else if (height > expected) {
-            projection.appliedElsewhere(session);
+            projection.appliedElsewhere();
         }
         projection.apply(
-                session,
                 due.parties(),
                 due.blocks().stream().filter(block -> block.height() > height).toList());
         return Math.max(height, due.blocks().getLast().height());

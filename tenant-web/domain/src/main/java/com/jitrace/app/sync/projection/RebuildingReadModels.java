@@ -1,19 +1,16 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.SpareReadModels;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.UpgradingDatabases;
 import com.jitrace.app.organisation.upkeep.Chore;
-import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import com.jitrace.app.sync.routing.BlockPart;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -27,7 +24,6 @@ class RebuildingReadModels implements Chore {
     private static final Logger LOG = Logger.getLogger(RebuildingReadModels.class.getName());
     private static final Duration SWAPPED_WITHIN = Duration.ofMinutes(5);
     private static final Duration PAUSE_WHILE_IN_USE = Duration.ofSeconds(5);
-    private static final Sql REQUESTED = Sql.of("SELECT MAX(version) FROM read_model_rebuild");
 
     private enum Swap {
         DONE,
@@ -42,8 +38,14 @@ class RebuildingReadModels implements Chore {
     private final SpareReadModels spares;
     private final ReadModelFollower follower;
     private final ReadModelQueries readModelQueries;
-    private final Partners partners;
+
     private final UpgradingDatabases upgrading;
+    private final PartnershipRepository partnershipRepository;
+    private final BatchOwnerRepository batchOwnerRepository;
+    private final BlockWriter.Factory blockWriterFactory;
+    private final ProjectionRepository projectionRepository;
+    private final ReadModelRebuildRepository readModelRebuildRepository;
+    private final BlockAudienceRepository blockAudienceRepository;
 
     @Inject
     RebuildingReadModels(
@@ -51,19 +53,30 @@ class RebuildingReadModels implements Chore {
             SpareReadModels spares,
             ReadModelFollower follower,
             ReadModelQueries readModelQueries,
-            Partners partners,
-            UpgradingDatabases upgrading) {
+            UpgradingDatabases upgrading,
+            PartnershipRepository partnershipRepository,
+            BatchOwnerRepository batchOwnerRepository,
+            BlockWriter.Factory blockWriterFactory,
+            ProjectionRepository projectionRepository,
+            ReadModelRebuildRepository readModelRebuildRepository,
+            BlockAudienceRepository blockAudienceRepository) {
         this.databases = databases;
         this.spares = spares;
         this.follower = follower;
         this.readModelQueries = readModelQueries;
-        this.partners = partners;
+
         this.upgrading = upgrading;
+        this.partnershipRepository = partnershipRepository;
+        this.batchOwnerRepository = batchOwnerRepository;
+        this.blockWriterFactory = blockWriterFactory;
+        this.projectionRepository = projectionRepository;
+        this.readModelRebuildRepository = readModelRebuildRepository;
+        this.blockAudienceRepository = blockAudienceRepository;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        return (session, look) -> REQUESTED.number(session) > 0 ? look.now() : NEVER;
+        return look -> readModelRebuildRepository.isRequested() ? look.now() : NEVER;
     }
 
     @Override
@@ -72,11 +85,10 @@ class RebuildingReadModels implements Chore {
             return;
         }
         try {
-            long version = databases.read(organisation, REQUESTED::number);
+            long version = databases.readOnly(organisation, () -> readModelRebuildRepository.requestedVersion());
             rebuild(organisation);
-            databases.of(organisation, session -> {
-                Sql.of("DELETE FROM read_model_rebuild WHERE version <= ?", version)
-                        .execute(session);
+            databases.inTransaction(organisation, () -> {
+                readModelRebuildRepository.deleteUpTo(version);
                 return true;
             });
         } finally {
@@ -87,8 +99,7 @@ class RebuildingReadModels implements Chore {
     /** Returns the digest of the new rows. */
     String rebuild(OrganisationId organisation) {
         spares.with(organisation, spare -> {
-            spare.inTransaction(
-                    Sql.of("INSERT INTO rm_cursor (id, height, block_time) VALUES (?, 0, 0)", Cursor.ONLY)::execute);
+            spare.inTransaction(() -> projectionRepository.insertCursor());
             long height = catchUp(organisation, spare, 0);
             long end = System.nanoTime() + SWAPPED_WITHIN.toNanos();
             for (Swap swap = swap(organisation, spare, height);
@@ -104,7 +115,7 @@ class RebuildingReadModels implements Chore {
             // at once, because dropping the former tables can take long
             follower.replaced(organisation);
         });
-        return databases.of(organisation, ReadModelDigest::of);
+        return databases.inTransaction(organisation, projectionRepository::digest);
     }
 
     /**
@@ -112,18 +123,20 @@ class RebuildingReadModels implements Chore {
      * events.
      */
     private long catchUp(OrganisationId organisation, SpareReadModels.Spare spare, long from) {
-        long last = databases.read(organisation, readModelQueries::cursor).height();
+        long last = databases.readOnly(organisation, readModelQueries::cursor).height();
         long height = from;
         while (true) {
             long after = height;
-            ReadModelFollower.Due due = databases.readControl(control -> follower.due(control, organisation, after));
+            ReadModelFollower.Due due = databases.readOnlyControl(() -> follower.due(organisation, after));
             Visibility slice = new Visibility(
-                    due.parties().own(), due.parties().brands(), databases.read(organisation, partners::ids));
+                    due.parties().own(),
+                    due.parties().brands(),
+                    databases.readOnly(organisation, partnershipRepository::ids));
             List<BlockPart> blocks = due.blocks().stream()
                     .filter(block -> block.height() <= last)
                     .toList();
-            spare.inTransaction(
-                    session -> blocks.forEach(block -> new BlockWriter(readModelQueries, session, slice, block).write()));
+            spare.inTransaction(() -> blocks.forEach(block ->
+                    blockWriterFactory.create(readModelQueries, slice, block).write()));
             if (blocks.isEmpty()) {
                 return height;
             }
@@ -137,10 +150,10 @@ class RebuildingReadModels implements Chore {
             // a damaged model cannot get ahead, and its replacement is the cure
             return spare.swap() ? Swap.DONE : Swap.IN_USE;
         }
-        return databases.bookkeeping(control -> {
-            control.find(ControlCursor.class, ControlCursor.ONLY, LockModeType.PESSIMISTIC_WRITE);
-            BlockAudienceRepository audience = new BlockAudienceRepository(control);
-            if (audience.lastHeight(audience.parties(organisation)) > height) {
+        return databases.bookkeeping(() -> {
+            batchOwnerRepository.lockControlCursor(ControlCursor.ONLY);
+
+            if (blockAudienceRepository.lastHeight(blockAudienceRepository.parties(organisation)) > height) {
                 return Swap.BEHIND;
             }
             return spare.swap() ? Swap.DONE : Swap.IN_USE;

@@ -11,24 +11,25 @@ import com.jitrace.chain.entry.Recall;
 import com.jitrace.chain.entry.Scope;
 import java.util.ArrayList;
 import java.util.List;
-import org.hibernate.Session;
 
 /** Writes recalls and their lifting. */
 final class RecallWriter {
     private final ReadModelQueries readModelQueries;
-    private final Session session;
-    private final Journal journal;
 
-    RecallWriter(ReadModelQueries readModelQueries, Session session, Journal journal) {
+    private final Journal journal;
+    private final ProjectionRepository projectionRepository;
+
+    RecallWriter(ProjectionRepository projectionRepository, ReadModelQueries readModelQueries, Journal journal) {
+        this.projectionRepository = projectionRepository;
         this.readModelQueries = readModelQueries;
-        this.session = session;
+
         this.journal = journal;
     }
 
     void write(Recall recall) {
         touch(recall.scope(), "recall");
         for (RecallFlag.Target target : targets(recall.scope())) {
-            session.persist(new RecallFlag(
+            projectionRepository.insert(new RecallFlag(
                     journal.nextFlag(),
                     target,
                     recall.reason().orElse(""),
@@ -40,14 +41,14 @@ final class RecallWriter {
     /** Lifts the recall for exactly the named goods; the rest of a larger recall stays in force. */
     void write(Lift lift) {
         touch(lift.scope(), "lift");
-        session.flush();
+        projectionRepository.flush();
         List<RecallFlag.Target> targets = targets(lift.scope());
-        for (RecallFlag flag : readModelQueries.recallsInForce(session)) {
+        for (RecallFlag flag : readModelQueries.recallsInForce()) {
             for (RecallFlag.Target target : targets) {
                 if (!flag.lifted() && overlap(flag.target(), target)) {
                     flag.lift(journal.line().time(), journal.line().leaf());
                     remainders(flag.target(), targets)
-                            .forEach(rest -> session.persist(flag.about(journal.nextFlag(), rest)));
+                            .forEach(rest -> projectionRepository.insert(flag.about(journal.nextFlag(), rest)));
                 }
             }
         }

@@ -10,7 +10,6 @@ import com.jitrace.app.sync.routing.ParsedBlocks;
 import com.jitrace.chain.gateway.Head;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -29,6 +28,10 @@ class RoutingBlocks {
     private final OrganisationActivity activity;
     private final ProjectionProgress progress;
     private final ProjectionBarrier barrier;
+    private final Session session;
+    private final BatchOwnerRepository batchOwnerRepository;
+    private final BlockAudienceRepository blockAudienceRepository;
+    private final BlockRouter.Factory blockRouterFactory;
     private final ReentrantLock routing = new ReentrantLock();
 
     /** The last block whose audience this node has woken; at a start, {@link FollowingChore} finds those that earlier blocks left behind. */
@@ -40,12 +43,20 @@ class RoutingBlocks {
             ParsedBlocks blocks,
             OrganisationActivity activity,
             ProjectionProgress progress,
-            ProjectionBarrier barrier) {
+            ProjectionBarrier barrier,
+            Session session,
+            BatchOwnerRepository batchOwnerRepository,
+            BlockAudienceRepository blockAudienceRepository,
+            BlockRouter.Factory blockRouterFactory) {
         this.databases = databases;
         this.blocks = blocks;
         this.activity = activity;
         this.progress = progress;
         this.barrier = barrier;
+        this.session = session;
+        this.batchOwnerRepository = batchOwnerRepository;
+        this.blockAudienceRepository = blockAudienceRepository;
+        this.blockRouterFactory = blockRouterFactory;
     }
 
     /** Routes up to the newest certified block, and passes on each organisation that has to follow. */
@@ -54,7 +65,7 @@ class RoutingBlocks {
         try {
             Head head = blocks.head();
             while (announced.orElse(-1) < head.height()) {
-                Routed routed = databases.bookkeeping(session -> routeSome(session, head.height()));
+                Routed routed = databases.bookkeeping(() -> routeSome(head.height()));
                 announced = OptionalLong.of(routed.height());
                 progress.routed(
                         routed.height(),
@@ -71,8 +82,9 @@ class RoutingBlocks {
     }
 
     /** Another web node may have routed these blocks already. */
-    private Routed routeSome(Session session, long head) {
-        ControlCursor cursor = session.find(ControlCursor.class, ControlCursor.ONLY, LockModeType.PESSIMISTIC_WRITE);
+    private Routed routeSome(long head) {
+        ControlCursor cursor =
+                batchOwnerRepository.lockControlCursor(ControlCursor.ONLY).orElseThrow();
         long from = announced.orElse(cursor.routedHeight());
         boolean routedElsewhere = from < cursor.routedHeight();
         Set<String> receivers = new HashSet<>();
@@ -80,16 +92,16 @@ class RoutingBlocks {
         while (cursor.routedHeight() < head && !limit.isReached()) {
             BlockPart block = blocks.at(cursor.routedHeight() + 1);
             if (block.height() > cursor.height()) {
-                BatchOwnerRepository.apply(session, block);
+                batchOwnerRepository.apply(block);
                 cursor.moveTo(block.height());
             }
-            receivers.addAll(new BlockRouter(session, block).route());
+            receivers.addAll(blockRouterFactory.create(block).route());
             cursor.routed(block.height());
             limit.count(block);
         }
         long reached = Math.min(head, cursor.routedHeight());
-        Map<OrganisationId, BlockAudienceRepository.Share> concerned = new BlockAudienceRepository(session)
-                .organisations(from, reached, party -> routedElsewhere || receivers.contains(party));
+        Map<OrganisationId, BlockAudienceRepository.Share> concerned = blockAudienceRepository.organisations(
+                from, reached, party -> routedElsewhere || receivers.contains(party));
         activity.noteUse(session, concerned.keySet());
         return new Routed(reached, concerned);
     }

@@ -2,7 +2,10 @@ package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.TransitTime;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
@@ -61,7 +64,7 @@ record ShipmentRepository(Session session, GoodsGroup group) {
                                 one.sentAt(),
                                 one.time().due(one.sentAt()),
                                 one.time().usualMillis(),
-                                group.condition())
+                                ItemQueries.condition(group))
                         .execute(session);
                 return;
             }
@@ -80,5 +83,20 @@ record ShipmentRepository(Session session, GoodsGroup group) {
     private Sql route() {
         return Sql.of(
                 "custodian = ? AND addressee = ? AND place = ?", group.custodian(), group.addressee(), group.place());
+    }
+
+    /** Holds what each {@link ShipmentRepository} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final Session session;
+
+        @Inject
+        Factory(Session session) {
+            this.session = session;
+        }
+
+        ShipmentRepository create(GoodsGroup group) {
+            return new ShipmentRepository(session, group);
+        }
     }
 }

@@ -1,28 +1,28 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CountedStock;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.StockEvent;
 import com.jitrace.chain.entry.ItemName;
 import com.jitrace.chain.entry.Stock;
-import org.hibernate.Session;
 
 /**
  * Writes counted parts. A balance is kept only where this organisation sees every entry that changes it: for its own parties, for its own items, and
  * for all holders of a lot of its own products.
  */
 final class StockWriter {
-    private final Session session;
+
     private final Visibility slice;
     private final Journal journal;
     private final PartQueries genealogy;
+    private final ProjectionRepository projectionRepository;
 
-    StockWriter(Session session, Visibility slice, Journal journal) {
-        this.session = session;
+    StockWriter(ProjectionRepository projectionRepository, PartQueries partQueries, Visibility slice, Journal journal) {
+        this.projectionRepository = projectionRepository;
+
         this.slice = slice;
         this.journal = journal;
-        this.genealogy = new PartQueries(session);
+        this.genealogy = partQueries;
     }
 
     void write(Stock stock) {
@@ -45,7 +45,7 @@ final class StockWriter {
         }
         journal.seen().concerned();
         journal.seen().about(lot);
-        session.persist(new StockEvent(
+        projectionRepository.insert(new StockEvent(
                 new StockEvent.Id(journal.line().leaf(), lot),
                 step.act(),
                 journal.line().author(),
@@ -66,19 +66,21 @@ final class StockWriter {
 
     private boolean isOwnItem(String holder) {
         return holder.contains("/")
-                && session.find(CertifiedBatch.class, ItemName.parse(holder).batch()) != null;
+                && projectionRepository
+                        .findBatch(ItemName.parse(holder).batch())
+                        .isPresent();
     }
 
     private void add(String lot, String holder, long more) {
         CountedStock stock = genealogy.stock(lot, holder).orElseGet(() -> {
             CountedStock fresh = new CountedStock(new CountedStock.Id(lot, holder), 0);
-            session.persist(fresh);
+            projectionRepository.insert(fresh);
             return fresh;
         });
         stock.add(more);
         if (stock.qty() == 0) {
-            session.remove(stock);
+            projectionRepository.delete(stock);
         }
-        session.flush();
+        projectionRepository.flush();
     }
 }

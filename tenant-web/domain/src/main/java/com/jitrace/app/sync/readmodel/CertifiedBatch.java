@@ -1,13 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** A batch of codes on the chain. */
 @Entity
@@ -44,16 +39,6 @@ public class CertifiedBatch {
         this.height = height;
         this.blockTime = blockTime;
         this.leafIndex = leafIndex;
-    }
-
-    /** The products of those of these batches that the organisation has issued. */
-    public static Map<String, String> productsByRef(Session session, Set<String> refs) {
-        return refs.isEmpty()
-                ? Map.of()
-                : Sql.of("SELECT ref, product_id FROM rm_batch WHERE ref IN (?)", refs)
-                        .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
-                        .stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     public String ref() {

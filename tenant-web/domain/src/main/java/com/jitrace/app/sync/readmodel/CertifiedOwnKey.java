@@ -1,15 +1,24 @@
 package com.jitrace.app.sync.readmodel;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.OwnKey;
 import com.jitrace.chain.entry.OwnKeyChange;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** The own key of the brand in whose database the session works. */
-public record CertifiedOwnKey(Session session) {
+@Dependent
+public class CertifiedOwnKey {
+
+    private final RightsQueries rightsQueries;
+
+    @Inject
+    CertifiedOwnKey(RightsQueries rightsQueries) {
+        this.rightsQueries = rightsQueries;
+    }
+
     public OwnKey at(long time) {
         return stored().map(json -> OwnKey.of(CanonicalJson.parse(json.getBytes(StandardCharsets.UTF_8))))
                 .orElse(OwnKey.NONE)
@@ -18,15 +27,10 @@ public record CertifiedOwnKey(Session session) {
 
     public void apply(OwnKeyChange change, long blockTime) {
         String state = at(blockTime).after(change, blockTime).json().toString();
-        Sql.of(
-                        "INSERT INTO rm_own_key (brand, state) VALUES (?, ?) ON DUPLICATE KEY UPDATE state = ?",
-                        change.brand(),
-                        state,
-                        state)
-                .execute(session);
+        rightsQueries.storeOwnKey(change.brand(), state);
     }
 
     private Optional<String> stored() {
-        return Sql.of("SELECT state FROM rm_own_key").texts(session).stream().findFirst();
+        return rightsQueries.ownKeyState();
     }
 }

@@ -1,10 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
-import org.hibernate.Session;
 
 /** The last block that concerned this organisation and was projected; one row. */
 @Entity
@@ -26,12 +24,6 @@ public class Cursor {
         this.height = height;
         this.blockTime = blockTime;
         this.rightsHeight = rightsHeight;
-    }
-
-    public static Cursor read(Session session) {
-        return Sql.of("SELECT height, block_time, rights_height FROM rm_cursor WHERE id = ?", ONLY)
-                .list(session, row -> new Cursor(row.getLong(1), row.getLong(2), row.getLong(3)))
-                .getFirst();
     }
 
     /** Height of the last projected block; 0 = none. */

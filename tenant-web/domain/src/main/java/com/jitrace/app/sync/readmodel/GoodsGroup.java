@@ -1,7 +1,5 @@
 package com.jitrace.app.sync.readmodel;
 
-import com.jitrace.app.organisation.tenancy.Sql;
-
 /**
  * The items of a batch that have one holder, receiver, place and status: the key of a row in {@code rm_holding}.
  *
@@ -19,16 +17,5 @@ public record GoodsGroup(String ref, String custodian, String addressee, String 
 
     public boolean isOnTheWay() {
         return !addressee.isEmpty();
-    }
-
-    /** The condition for its row; for items that are not sold it finds their runs too. */
-    public Sql condition() {
-        return Sql.of(
-                "ref = ? AND custodian = ? AND addressee = ? AND place = ? AND status = ?",
-                ref,
-                custodian,
-                addressee,
-                place,
-                status);
     }
 }

@@ -1,6 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -9,7 +11,8 @@ import java.util.stream.IntStream;
 import org.hibernate.Session;
 
 /** Reads and writes the steps of items without Hibernate, which would cost more than the database does for each sale and verdict. */
-public record ItemEventRepository(Session session) {
+@Dependent
+public class ItemEventRepository {
     private static final String DETAILS = "act, author, to_party, entry, packed_in, via_unit, owner_key, from_party,"
             + " prior_status, prior_custodian, prior_addressee, prior_place, prior_region, prior_unit, prior_lot, captured_at, country, region, opening, height, block_time, doc";
     private static final String COLUMNS = "leaf_index, part, ref, first_index, last_index, " + DETAILS;
@@ -30,12 +33,20 @@ public record ItemEventRepository(Session session) {
         }
     }
 
+    private final Session session;
+    private final ItemQueries itemQueries;
+
+    @Inject
+    ItemEventRepository(Session session, ItemQueries itemQueries) {
+        this.session = session;
+        this.itemQueries = itemQueries;
+    }
+
     public void insert(List<ItemEvent> events) {
-        SimilarRows rows = new SimilarRows();
+        SimilarRows rows = new SimilarRows(itemQueries);
         events.forEach(event ->
                 rows.add(commonValues(event), List.of(event.part(), event.first(), event.last(), level(event))));
         rows.insert(
-                session,
                 "INSERT INTO rm_event (leaf_index, ref, " + DETAILS + ", part, first_index, last_index, span_level)",
                 "");
     }

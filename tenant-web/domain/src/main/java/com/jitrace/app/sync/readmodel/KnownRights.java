@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import org.hibernate.Session;
 
 /**
  * Caches the licences and authorisations of the most active organisations. A cached value is valid until the cursor says that a block has changed them.
@@ -40,15 +39,15 @@ public class KnownRights {
      *
      * @param cursor as this transaction reads it
      */
-    public Rights at(Session session, OrganisationId organisation, Cursor cursor) {
+    public Rights at(OrganisationId organisation, Cursor cursor) {
         Rights last = known.getIfPresent(organisation);
         if (last != null && last.height() == cursor.rightsHeight()) {
             return last;
         }
         Rights read = new Rights(
                 cursor.rightsHeight(),
-                readModelQueries.licences(session),
-                new AuthorisationIndex(readModelQueries.authorisationsForOwnGoods(session)));
+                readModelQueries.licences(),
+                new AuthorisationIndex(readModelQueries.authorisationsForOwnGoods()));
         known.put(organisation, read);
         return read;
     }

@@ -2,6 +2,8 @@ package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -12,7 +14,18 @@ import java.util.stream.IntStream;
 import org.hibernate.Session;
 
 /** Queries about which parts are built into which items, in the caller's transaction. */
-public record PartQueries(Session session) {
+@Dependent
+public class PartQueries {
+
+    private final Session session;
+    private final RunRepository runRepository;
+
+    @Inject
+    PartQueries(Session session, RunRepository runRepository) {
+        this.session = session;
+        this.runRepository = runRepository;
+    }
+
     /** Every part that is or was in an item, in the order of the log; at most {@code rowsMax} rows. */
     public List<PartUse> partsOf(String ref, int index, int rowsMax) {
         return partsOf(ref, new Run.Span(index, index), rowsMax);
@@ -82,12 +95,7 @@ public record PartQueries(Session session) {
                 """
                 SELECT part_first, part_last, parent_ref, parent_index FROM rm_part FORCE INDEX (rm_part_inside)
                 WHERE part_ref = ? AND out_leaf = 0 AND ? AND part_first < ? AND part_first >= COALESCE(
-                  (SELECT MAX(b.part_first) FROM rm_part b WHERE b.part_ref = ? AND b.out_leaf = 0 AND b.part_first <= ?), 0)""",
-                ref,
-                RunQueries.mayOverlap("part_first", "part_last", parts),
-                parts.length(),
-                ref,
-                parts.nextSetBit(0));
+                  (SELECT MAX(b.part_first) FROM rm_part b WHERE b.part_ref = ? AND b.out_leaf = 0 AND b.part_first <= ?), 0)""", ref, mayOverlap("part_first", "part_last", parts), parts.length(), ref, parts.nextSetBit(0));
         query.stream(session, row -> {
             bond.is(row.getInt(1), row.getInt(2), row.getString(3), row.getInt(4));
             return true;
@@ -201,7 +209,7 @@ public record PartQueries(Session session) {
     }
 
     public List<ItemRun> itemsOf(String lot) {
-        return new RunRepository(session).where(Sql.of("r.lot = ?", lot));
+        return runRepository.where(Sql.of("r.lot = ?", lot));
     }
 
     public Optional<CertifiedLot> lot(String id) {
@@ -250,5 +258,34 @@ public record PartQueries(Session session) {
                 .setParameter("lot", lot)
                 .setMaxResults(rowsMax)
                 .list();
+    }
+
+    /**
+     * The condition that a row is about one of these items, or about a range, which the caller must compare itself. It lets the database
+     * skip the rows between scattered items, which is much cheaper than sending them.
+     *
+     * @param items indices in a batch, at least one
+     */
+    static Sql mayOverlap(String firstColumn, String lastColumn, BitSet items) {
+        int lowest = items.nextSetBit(0);
+        Sql first = Sql.of(firstColumn);
+        Sql bit = Sql.of("(? - ?)", first, lowest);
+        return Sql.of(
+                "(? > ? OR ? >= 0 AND (ASCII(SUBSTRING(?, (? >> 3) + 1, 1)) >> (? & 7)) & 1)",
+                Sql.of(lastColumn),
+                first,
+                bit,
+                items.get(lowest, items.length()).toByteArray(),
+                bit,
+                bit);
+    }
+
+    public List<Run.Span> partsFromBatch(String itemRef, int index, String ref) {
+        return Sql.of(
+                        "SELECT part_first, part_last FROM rm_part WHERE parent_ref = ? AND parent_index = ? AND part_ref = ? AND out_leaf = 0",
+                        itemRef,
+                        index,
+                        ref)
+                .list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)));
     }
 }

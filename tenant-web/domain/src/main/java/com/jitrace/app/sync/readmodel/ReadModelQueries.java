@@ -2,15 +2,24 @@ package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
-import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -19,58 +28,87 @@ import org.hibernate.query.Query;
 /** Queries on the projected rows. They run in the caller's transaction. */
 @ApplicationScoped
 public class ReadModelQueries {
+    /** A query with more subqueries would come near the server's limit of columns. */
+    static final int SPANS_PER_QUERY_MAX = 500;
+
+    private static final int SCATTERED_SPANS_MIN = 16;
+
+    private static final int SPANS_PER_TRIED_ROW = 4;
+
+    record BatchSpan(String ref, Run.Span span) {}
+
     private static final int ROWS_MAX = 500;
 
-    public Cursor cursor(Session session) {
+    private final Session session;
+    private final KeyRepository keyRepository;
+    private final ItemEventRepository itemEventRepository;
+    private final RunRepository runRepository;
+    private final UnitRepository unitRepository;
+
+    @Inject
+    ReadModelQueries(
+            Session session,
+            KeyRepository keyRepository,
+            ItemEventRepository itemEventRepository,
+            RunRepository runRepository,
+            UnitRepository unitRepository) {
+        this.session = session;
+        this.keyRepository = keyRepository;
+        this.itemEventRepository = itemEventRepository;
+        this.runRepository = runRepository;
+        this.unitRepository = unitRepository;
+    }
+
+    public Cursor cursor() {
         return session.find(Cursor.class, Cursor.ONLY);
     }
 
     /** The cursor, locked for the caller that moves it: another web node that projects into this database waits until the transaction ends. */
-    public Cursor cursorToMove(Session session) {
+    public Cursor cursorToMove() {
         return session.find(Cursor.class, Cursor.ONLY, LockModeType.PESSIMISTIC_WRITE);
     }
 
-    public Optional<CertifiedParty> party(Session session, String id) {
+    public Optional<CertifiedParty> party(String id) {
         return Optional.ofNullable(session.find(CertifiedParty.class, id));
     }
 
-    public Optional<CertifiedProduct> product(Session session, String id) {
+    public Optional<CertifiedProduct> product(String id) {
         return Optional.ofNullable(session.find(CertifiedProduct.class, id));
     }
 
-    public Optional<CertifiedBatch> batch(Session session, String ref) {
+    public Optional<CertifiedBatch> batch(String ref) {
         return Optional.ofNullable(session.find(CertifiedBatch.class, ref));
     }
 
-    public List<CertifiedBatch> batches(Session session) {
+    public List<CertifiedBatch> batches() {
         return session.createQuery("from CertifiedBatch b order by b.leafIndex desc", CertifiedBatch.class)
                 .setMaxResults(ROWS_MAX)
                 .list();
     }
 
     /** The batches of a product, ascending. */
-    public List<CertifiedBatch> batchesOf(Session session, String product) {
+    public List<CertifiedBatch> batchesOf(String product) {
         return session.createQuery(
                         "from CertifiedBatch b where b.productId = :product order by b.leafIndex", CertifiedBatch.class)
                 .setParameter("product", product)
                 .list();
     }
 
-    public List<CertifiedLicence> licences(Session session) {
+    public List<CertifiedLicence> licences() {
         return session.createQuery("from CertifiedLicence l order by l.until, l.id", CertifiedLicence.class)
                 .setMaxResults(ROWS_MAX)
                 .list();
     }
 
-    public List<CertifiedAuthorisation> authorisations(Session session) {
+    public List<CertifiedAuthorisation> authorisations() {
         return session.createQuery("from CertifiedAuthorisation a order by a.from, a.id", CertifiedAuthorisation.class)
                 .list();
     }
 
     /** Without those under which the organisation works for other brands, or that it has passed on for them. */
-    public List<CertifiedAuthorisation> authorisationsForOwnGoods(Session session) {
-        List<CertifiedAuthorisation> all = authorisations(session);
-        Set<String> own = Keyring.parties(session);
+    public List<CertifiedAuthorisation> authorisationsForOwnGoods() {
+        List<CertifiedAuthorisation> all = authorisations();
+        Set<String> own = keyRepository.parties();
         Set<String> forOthers = all.stream()
                 .map(CertifiedAuthorisation::toParty)
                 .filter(own::contains)
@@ -81,7 +119,7 @@ public class ReadModelQueries {
     }
 
     /** Those that one party was given. */
-    public List<CertifiedAuthorisation> authorisationsOf(Session session, String party) {
+    public List<CertifiedAuthorisation> authorisationsOf(String party) {
         return session.createQuery(
                         "from CertifiedAuthorisation a where a.toParty = :party", CertifiedAuthorisation.class)
                 .setParameter("party", party)
@@ -89,7 +127,7 @@ public class ReadModelQueries {
     }
 
     /** Those that some parties were given. */
-    public List<CertifiedAuthorisation> authorisationsOfAny(Session session, List<String> parties) {
+    public List<CertifiedAuthorisation> authorisationsOfAny(List<String> parties) {
         return session.createQuery(
                         "from CertifiedAuthorisation a where a.toParty in (:parties)", CertifiedAuthorisation.class)
                 .setParameterList("parties", parties)
@@ -107,8 +145,8 @@ public class ReadModelQueries {
     }
 
     /** The runs of a batch that overlap first…last, ascending. */
-    public List<Run> runs(Session session, String ref, int first, int last) {
-        return RunQueries.READ_MODEL.read(session, ref, List.of(new Run.Span(first, last))).stream()
+    public List<Run> runs(String ref, int first, int last) {
+        return read(RunTable.READ_MODEL, ref, List.of(new Run.Span(first, last))).stream()
                 .filter(run -> run.last() >= first && run.first() <= last)
                 .toList();
     }
@@ -120,15 +158,15 @@ public class ReadModelQueries {
     }
 
     /** Reads the runs that have one of these items, and others near them; with few columns, for sums over many runs. */
-    public void standings(Session session, String ref, BitSet items, Standing standing) {
+    public void standings(String ref, BitSet items, Standing standing) {
         Sql query = Sql.of(
                 """
                 SELECT first_index, last_index, status, custodian, addressee, sold_bits FROM rm_run FORCE INDEX (PRIMARY)
                 WHERE ref = ? AND first_index BETWEEN ? AND ? AND ?""",
                 ref,
-                RunQueries.READ_MODEL.startUpTo(ref, items.nextSetBit(0)),
+                startUpTo(RunTable.READ_MODEL, ref, items.nextSetBit(0)),
                 items.length() - 1,
-                RunQueries.mayOverlap("first_index", "last_index", items));
+                PartQueries.mayOverlap("first_index", "last_index", items));
         query.stream(session, row -> {
             ItemState.Custody custody = new ItemState.Custody(row.getString(4), row.getString(5), "");
             Run whole = new Run(row.getInt(1), row.getInt(2), new ItemState(row.getString(3), custody, "", "", ""));
@@ -140,8 +178,8 @@ public class ReadModelQueries {
     }
 
     /** Every run of a batch, ascending. */
-    public List<Run> runs(Session session, String ref) {
-        return runs(session, ref, 0, Integer.MAX_VALUE);
+    public List<Run> runs(String ref) {
+        return runs(ref, 0, Integer.MAX_VALUE);
     }
 
     /** How parties have to do with goods. */
@@ -158,37 +196,34 @@ public class ReadModelQueries {
     }
 
     /** Some of the runs on one side of these parties, by batch and index. */
-    public List<ItemRun> held(Session session, List<String> parties, Side side, int offset, int rowsMax) {
-        return new RunRepository(session).unmarkedWhere(Sql.of(side.condition, parties), offset, rowsMax);
+    public List<ItemRun> held(List<String> parties, Side side, int offset, int rowsMax) {
+        return runRepository.unmarkedWhere(Sql.of(side.condition, parties), offset, rowsMax);
     }
 
     /** The first runs of released items that are not sold, built in or destroyed, wherever they are. */
-    public List<ItemRun> unsold(Session session, int runsMax) {
-        return new RunRepository(session).unmarkedWhere(Sql.of("r.status = ?", ItemState.RELEASED), 0, runsMax);
+    public List<ItemRun> unsold(int runsMax) {
+        return runRepository.unmarkedWhere(Sql.of("r.status = ?", ItemState.RELEASED), 0, runsMax);
     }
 
     /** The runs of items of a production lot. */
-    public List<ItemRun> madeIn(Session session, String lot) {
-        return new RunRepository(session).where(Sql.of("r.lot = ?", lot));
+    public List<ItemRun> madeIn(String lot) {
+        return runRepository.where(Sql.of("r.lot = ?", lot));
     }
 
     /** The state of one item; {@link ItemState#UNTOLD} when this organisation has seen no entry about it. */
-    public ItemState state(Session session, String ref, int index) {
-        return runs(session, ref, index, index).stream()
-                .findFirst()
-                .map(Run::state)
-                .orElse(ItemState.UNTOLD);
+    public ItemState state(String ref, int index) {
+        return runs(ref, index, index).stream().findFirst().map(Run::state).orElse(ItemState.UNTOLD);
     }
 
     /** An item's state, and the cursor at which it has it. */
     public record StateAtCursor(ItemState state, Cursor cursor) {}
 
     /** Reads both by one statement, so that they agree also outside a transaction. */
-    public StateAtCursor stateAtCursor(Session session, String ref, int index) {
+    public StateAtCursor stateAtCursor(String ref, int index) {
         return Sql.of(
                         "SELECT height, block_time, rights_height, ?"
                                 + " FROM rm_cursor LEFT JOIN rm_run ON ref = ? AND first_index = (SELECT MAX(b.first_index) FROM rm_run b WHERE b.ref = ? AND b.first_index <= ?) WHERE id = ?",
-                        RunQueries.READ_MODEL.columns(),
+                        columns(RunTable.READ_MODEL),
                         ref,
                         ref,
                         index,
@@ -198,18 +233,18 @@ public class ReadModelQueries {
                         row -> new StateAtCursor(
                                 row.getObject("last_index") == null || row.getInt("last_index") < index
                                         ? ItemState.UNTOLD
-                                        : RunQueries.READ_MODEL.row(row).stateOf(index),
+                                        : RunTable.READ_MODEL.row(row).stateOf(index),
                                 new Cursor(row.getLong(1), row.getLong(2), row.getLong(3))))
                 .getFirst();
     }
 
     /** The journey of one item, oldest step first. */
-    public List<ItemEvent> journey(Session session, String ref, int index) {
-        return new ItemEventRepository(session).of(ref, index, ROWS_MAX);
+    public List<ItemEvent> journey(String ref, int index) {
+        return itemEventRepository.of(ref, index, ROWS_MAX);
     }
 
     /** The entries that commissioned or released some of these items, in the order of their first item. */
-    public List<ItemEvent> makings(Session session, String ref, Run.Span items) {
+    public List<ItemEvent> makings(String ref, Run.Span items) {
         return session.createQuery(
                         "from ItemEvent e where e.ref = :ref and e.act in ('commission', 'release')"
                                 + " and e.firstIndex <= :last and e.lastIndex >= :first"
@@ -222,7 +257,7 @@ public class ReadModelQueries {
     }
 
     /** Log indices of the entries in the journeys of these items. */
-    public List<Long> leavesOf(Session session, String ref, Run.Span items) {
+    public List<Long> leavesOf(String ref, Run.Span items) {
         return session.createQuery(
                         "select distinct e.id.leafIndex from ItemEvent e where e.ref = :ref and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first order by e.id.leafIndex",
@@ -234,7 +269,7 @@ public class ReadModelQueries {
     }
 
     /** The items that one of these parties commissioned or shipped; the spans may overlap. */
-    public List<Run.Span> handled(Session session, String ref, Run.Span items, Set<String> parties) {
+    public List<Run.Span> handled(String ref, Run.Span items, Set<String> parties) {
         return session
                 .createQuery(
                         "select distinct e.firstIndex, e.lastIndex from ItemEvent e where e.ref = :ref and e.act in"
@@ -252,8 +287,8 @@ public class ReadModelQueries {
     }
 
     /** Whether a party holds, held or is the addressee of one of these items. */
-    public boolean concerns(Session session, String ref, Run.Span items, String party) {
-        return runs(session, ref, items.first(), items.last()).stream()
+    public boolean concerns(String ref, Run.Span items, String party) {
+        return runs(ref, items.first(), items.last()).stream()
                         .map(Run::state)
                         .anyMatch(state -> state.custodian().equals(party)
                                 || state.addressee().equals(party))
@@ -275,25 +310,25 @@ public class ReadModelQueries {
      *
      * @param entry batch id, colon, index in the batch
      */
-    public List<ItemEvent> stepsOf(Session session, String entry) {
+    public List<ItemEvent> stepsOf(String entry) {
         return session.createQuery("from ItemEvent e where e.entry = :entry order by e.id.part", ItemEvent.class)
                 .setParameter("entry", entry)
                 .list();
     }
 
     /** The items of a step's batch that entries have named since, up to an index of the log. A correction of the step does not restore these. */
-    public List<Run.Span> touchedSince(Session session, ItemEvent step, long beforeLeaf) {
-        Stream<Run.Span> moved = stepsAfter(session, step.ref(), step.leafIndex()).stream()
+    public List<Run.Span> touchedSince(ItemEvent step, long beforeLeaf) {
+        Stream<Run.Span> moved = stepsAfter(step.ref(), step.leafIndex()).stream()
                 .filter(other -> other.viaUnit().isEmpty() && other.leafIndex() < beforeLeaf)
                 .map(other -> new Run.Span(other.first(), other.last()));
-        Stream<Run.Span> recalled = itemRecalls(session, step.ref()).stream()
+        Stream<Run.Span> recalled = itemRecalls(step.ref()).stream()
                 .filter(flag -> Math.max(flag.leafIndex(), flag.liftedLeaf()) > step.leafIndex())
                 .map(flag -> new Run.Span(flag.target().first(), flag.target().last()));
         return Stream.concat(moved, recalled).toList();
     }
 
     /** The steps of a batch's items after an index of the log. */
-    public List<ItemEvent> stepsAfter(Session session, String ref, long leaf) {
+    public List<ItemEvent> stepsAfter(String ref, long leaf) {
         return session.createQuery("from ItemEvent e where e.ref = :ref and e.id.leafIndex > :leaf", ItemEvent.class)
                 .setParameter("ref", ref)
                 .setParameter("leaf", leaf)
@@ -301,27 +336,27 @@ public class ReadModelQueries {
     }
 
     /** Every recall of single items of a batch, lifted or not. */
-    public List<RecallFlag> itemRecalls(Session session, String ref) {
+    public List<RecallFlag> itemRecalls(String ref) {
         return session.createQuery("from RecallFlag r where r.scope = 'items' and r.target = :ref", RecallFlag.class)
                 .setParameter("ref", ref)
                 .list();
     }
 
-    public List<RecallFlag> recallsInForce(Session session) {
+    public List<RecallFlag> recallsInForce() {
         return session.createQuery(
                         "from RecallFlag r where r.liftedAt = 0 order by r.id.leafIndex, r.id.part", RecallFlag.class)
                 .list();
     }
 
     /** Recalls in force that concern an item: of its product, its lot, its batch, a unit that contains it, or the item itself. */
-    public List<RecallFlag> recalls(Session session, String product, String ref, int index) {
-        return recalls(session, product, ref, index, state(session, ref, index));
+    public List<RecallFlag> recalls(String product, String ref, int index) {
+        return recalls(product, ref, index, state(ref, index));
     }
 
     /** The same for callers that have read the item's state already. */
-    public List<RecallFlag> recalls(Session session, String product, String ref, int index, ItemState state) {
-        List<String> units = new UnitRepository(session)
-                .around(state.unit()).stream().map(PackedUnit::id).toList();
+    public List<RecallFlag> recalls(String product, String ref, int index, ItemState state) {
+        List<String> units =
+                unitRepository.around(state.unit()).stream().map(PackedUnit::id).toList();
         // Hibernate translates a query with a list parameter again each time, and most items are in no unit
         Query<RecallFlag> query = session.createQuery(
                         "from RecallFlag r where r.liftedAt = 0 and (r.scope = 'product' and r.target = :product"
@@ -351,5 +386,137 @@ public class ReadModelQueries {
     @Produces
     static FeatureUse useOfShipment() {
         return new FeatureUse(Feature.SHIPMENTS, "SELECT 1 FROM rm_shipment");
+    }
+
+    static Sql columns(RunTable table) {
+        return Sql.of(table.columns);
+    }
+
+    /**
+     * The rows that overlap some spans, and perhaps others near them; in any order, and some twice. Rows never overlap, so the only earlier row that
+     * can reach a span is the last one that begins before it. Batches with few spans, as in a shop's sales, share their queries.
+     *
+     * @param spansByRef each ascending and disjoint
+     */
+    List<StoredRun> read(RunTable table, Map<String, List<Run.Span>> spansByRef) {
+        List<StoredRun> rows = new ArrayList<>();
+        List<BatchSpan> few = new ArrayList<>();
+        spansByRef.forEach((ref, spans) -> {
+            List<BatchSpan> ofBatch =
+                    spans.stream().map(span -> new BatchSpan(ref, span)).toList();
+            if (spans.size() < SCATTERED_SPANS_MIN) {
+                few.addAll(ofBatch);
+            } else {
+                rows.addAll(readByHints(table, ref, ofBatch));
+            }
+        });
+        rows.addAll(select(table, few, some -> starts(table, some), Integer.MAX_VALUE));
+        return rows;
+    }
+
+    /** The runs of those rows for one batch, ascending and each once. A run may go on beyond the rows that were read. */
+    List<Run> read(RunTable table, String ref, List<Run.Span> spans) {
+        return StoredRun.unpack(read(table, Map.of(ref, spans)).stream()
+                .distinct()
+                .sorted(Comparator.comparingInt(row -> row.whole().first()))
+                .toList());
+    }
+
+    /** Where the last run begins that does not begin after this item; 0 if there is none. */
+    static Sql startUpTo(RunTable runTable, String ref, int index) {
+        return Sql.of(
+                "COALESCE((SELECT MAX(b.first_index) FROM " + runTable.table
+                        + " b WHERE b.ref = ? AND b.first_index <= ?), 0)",
+                ref,
+                index);
+    }
+
+    private Collection<StoredRun> readByHints(RunTable table, String ref, List<BatchSpan> spans) {
+        Map<BatchSpan, Integer> hinted = new LinkedHashMap<>();
+        spans.forEach(one -> table.hints.upTo(ref, one.span().first()).ifPresent(start -> hinted.put(one, start)));
+        NavigableMap<Integer, StoredRun> rows = new TreeMap<>();
+        select(
+                        table,
+                        List.copyOf(hinted.keySet()),
+                        some -> some.stream().map(hinted::get).toList(),
+                        Integer.MAX_VALUE)
+                .forEach(row -> rows.put(row.whole().first(), row));
+        List<BatchSpan> missed = spans.stream()
+                .filter(one -> {
+                    int end = one.span().first() + 1;
+                    return rows.subMap(hinted.getOrDefault(one, end), end).isEmpty();
+                })
+                .toList();
+        search(table, ref, missed).forEach(row -> rows.put(row.whole().first(), row));
+        rows.keySet().forEach(start -> table.hints.note(ref, start, true));
+        return rows.values();
+    }
+
+    private List<StoredRun> search(RunTable table, String ref, List<BatchSpan> spans) {
+        Function<List<BatchSpan>, List<?>> starts = some -> starts(table, some);
+        if (spans.size() >= SCATTERED_SPANS_MIN) {
+            // one range is cheaper than a look-up for each span, if it has few runs
+            int rowsMax = spans.size() / SPANS_PER_TRIED_ROW;
+            Run.Span hull = new Run.Span(
+                    spans.getFirst().span().first(), spans.getLast().span().last());
+            List<StoredRun> all = select(table, List.of(new BatchSpan(ref, hull)), starts, rowsMax);
+            if (all.size() < rowsMax) {
+                return all;
+            }
+        }
+        return select(table, spans, starts, Integer.MAX_VALUE);
+    }
+
+    private List<StoredRun> select(
+            RunTable runTable,
+            List<BatchSpan> spans,
+            Function<List<BatchSpan>, List<?>> startsOf,
+            int rowsPerQueryMax) {
+        List<StoredRun> rows = new ArrayList<>();
+        for (int from = 0; from < spans.size(); from += SPANS_PER_QUERY_MAX) {
+            List<BatchSpan> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
+            rows.addAll(Sql.of(
+                            "SELECT " + runTable.columns + " FROM " + runTable.table
+                                    + " FORCE INDEX (PRIMARY) WHERE ? LIMIT ?",
+                            ranges(some, startsOf.apply(some)),
+                            rowsPerQueryMax)
+                    .list(session, runTable::row));
+        }
+        return rows;
+    }
+
+    private static Sql ranges(List<BatchSpan> spans, List<?> starts) {
+        Map<String, List<Sql>> byRef = new LinkedHashMap<>();
+        for (int i = 0; i < spans.size(); i++) {
+            byRef.computeIfAbsent(spans.get(i).ref(), first -> new ArrayList<>())
+                    .add(Sql.of(
+                            "first_index BETWEEN ? AND ?",
+                            starts.get(i),
+                            spans.get(i).span().last()));
+        }
+        return Sql.joined(
+                " OR ",
+                byRef.entrySet().stream()
+                        .map(batch -> Sql.of("ref = ? AND (?)", batch.getKey(), Sql.joined(" OR ", batch.getValue())))
+                        .toList());
+    }
+
+    /** For each span the first index of the last run that begins at or before it, as a number or as a subquery. */
+    private List<?> starts(RunTable table, List<BatchSpan> spans) {
+        List<Sql> subqueries = spans.stream()
+                .map(one -> startUpTo(table, one.ref(), one.span().first()))
+                .toList();
+        if (spans.size() == 1) {
+            return subqueries;
+        }
+        return Sql.of("SELECT ?", Sql.joined(", ", subqueries))
+                .list(session, row -> {
+                    List<Integer> starts = new ArrayList<>();
+                    for (int column = 1; column <= spans.size(); column++) {
+                        starts.add(row.getInt(column));
+                    }
+                    return starts;
+                })
+                .getFirst();
     }
 }

@@ -1,6 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -9,7 +11,8 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Finds the items that the recalls in force cover; in a session on their brand's database. */
-public record RecalledItemQueries(ReadModelQueries model, Session session) {
+public record RecalledItemQueries(
+        RunRepository runRepository, UnitRepository unitRepository, Session session, ReadModelQueries model) {
     private record Stretch(String ref, int first, int last) {
         void addTo(Map<String, BitSet> indexesByRef) {
             indexesByRef.computeIfAbsent(ref, missing -> new BitSet()).set(first, last + 1);
@@ -33,7 +36,7 @@ public record RecalledItemQueries(ReadModelQueries model, Session session) {
                 .list(session, row -> new Stretch(row.getString(1), row.getInt(2), row.getInt(3)))
                 .forEach(range -> range.addTo(all));
         if (targets.containsKey("unit")) {
-            new RunRepository(session)
+            runRepository
                     .unmarkedWhere(Sql.of("r.ref IN (?) AND r.unit IN (?)", refs, units(targets)))
                     .forEach(row ->
                             new Stretch(row.ref(), row.run().first(), row.run().last()).addTo(all));
@@ -56,7 +59,7 @@ public record RecalledItemQueries(ReadModelQueries model, Session session) {
     }
 
     private Map<String, List<String>> targetsByScope() {
-        return model.recallsInForce(session).stream()
+        return model.recallsInForce().stream()
                 .map(RecallFlag::target)
                 .collect(Collectors.groupingBy(
                         RecallFlag.Target::scope, Collectors.mapping(RecallFlag.Target::target, Collectors.toList())));
@@ -64,7 +67,26 @@ public record RecalledItemQueries(ReadModelQueries model, Session session) {
 
     private List<String> units(Map<String, List<String>> targets) {
         return targets.getOrDefault("unit", List.of()).stream()
-                .flatMap(unit -> new UnitRepository(session).within(unit).stream())
+                .flatMap(unit -> unitRepository.within(unit).stream())
                 .toList();
+    }
+
+    /** Holds what each {@link RecalledItemQueries} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final RunRepository runRepository;
+        private final UnitRepository unitRepository;
+        private final Session session;
+
+        @Inject
+        Factory(RunRepository runRepository, UnitRepository unitRepository, Session session) {
+            this.runRepository = runRepository;
+            this.unitRepository = unitRepository;
+            this.session = session;
+        }
+
+        public RecalledItemQueries create(ReadModelQueries model) {
+            return new RecalledItemQueries(runRepository, unitRepository, session, model);
+        }
     }
 }

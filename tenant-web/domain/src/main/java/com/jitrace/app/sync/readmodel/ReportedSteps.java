@@ -9,11 +9,6 @@ import java.util.List;
  * @param way the events of one item, oldest first
  */
 public record ReportedSteps(List<ItemEvent> way) {
-    /** In SQL, the seller of the sale {@code e}: its author, or the partner that reported it. */
-    static final String SELLER = """
-            COALESCE((SELECT IF(t.prior_addressee = '', t.prior_custodian, t.prior_addressee) FROM rm_event t
-              WHERE t.leaf_index = e.leaf_index - 2 AND t.from_party <> '' AND t.to_party = e.author AND t.captured_at = e.captured_at
-                AND t.ref = e.ref LIMIT 1), e.prior_custodian)""";
 
     /** Whether the event is only a means for the next one. */
     public boolean isMeans(int at) {

@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /**
  * The runs that one transaction works on. Each row is read once and changed in memory; queries see the changes after {@link #flush}. No other
@@ -72,12 +71,15 @@ public final class RunBuffer {
         }
     }
 
-    private final Session session;
-    private final RunQueries table;
+    private final RunTable table;
+    private final ReadModelQueries readModelQueries;
+    private final RunTableRepository runTableRepository;
     private final Map<String, Batch> batches = new TreeMap<>();
 
-    public RunBuffer(Session session, RunQueries table) {
-        this.session = session;
+    public RunBuffer(ReadModelQueries readModelQueries, RunTableRepository runTableRepository, RunTable table) {
+        this.readModelQueries = readModelQueries;
+        this.runTableRepository = runTableRepository;
+
         this.table = table;
     }
 
@@ -102,7 +104,7 @@ public final class RunBuffer {
                         .map(RunBuffer::withNeighbours)
                         .filter(span -> !batch(ref).has(span))
                         .toList())));
-        for (StoredRun row : table.read(session, missing)) {
+        for (StoredRun row : readModelQueries.read(table, missing)) {
             Batch batch = batch(row.ref());
             if (batch.stored.putIfAbsent(row.whole().first(), row) == null) {
                 batch.present.put(row.whole().first(), row);
@@ -172,8 +174,8 @@ public final class RunBuffer {
             }
             batch.changed.clear();
         }
-        table.delete(session, gone);
-        table.store(session, different);
+        runTableRepository.delete(table, gone);
+        runTableRepository.store(table, different);
     }
 
     private void mergeEnds() {

@@ -3,6 +3,8 @@ package com.jitrace.app.sync.readmodel;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -17,12 +19,20 @@ import org.hibernate.Session;
  * Reads the runs of a read model by a condition on their rows {@code r}, in the order of batch and index. A row of stock can also hold
  * {@linkplain StoredRun items that were sold from it}. They have the row's lot, custodian and place, but not its status and unit.
  */
-public record RunRepository(Session session) {
+@Dependent
+public class RunRepository {
     /** The number of items in a row of {@code rm_run} that have its status and unit. */
     public static final Sql UNMARKED_ITEMS = Sql.of("(last_index - first_index + 1 - BIT_COUNT(sold_bits))");
 
     /** A run of stock can begin in a mixed row, fill another row, and end in a mixed one. */
     private static final int ROWS_PER_RUN_MAX = 3;
+
+    private final Session session;
+
+    @Inject
+    RunRepository(Session session) {
+        this.session = session;
+    }
 
     /** All items of the rows; for conditions on batch and lot. */
     public List<ItemRun> where(Sql condition) {
@@ -55,7 +65,7 @@ public record RunRepository(Session session) {
 
     /** The runs of a row with all columns of {@code rm_run}. */
     public static List<ItemRun> runsOf(ResultSet row) throws SQLException {
-        StoredRun stored = RunQueries.READ_MODEL.row(row);
+        StoredRun stored = RunTable.READ_MODEL.row(row);
         return stored.runs().stream().map(run -> new ItemRun(stored.ref(), run)).toList();
     }
 
@@ -68,11 +78,11 @@ public record RunRepository(Session session) {
         ItemRun.Joiner joiner = new ItemRun.Joiner(consumer);
         Sql query = Sql.of(
                 "SELECT ? FROM rm_run r WHERE ? ORDER BY r.ref, r.first_index ?",
-                RunQueries.READ_MODEL.columns(),
+                ReadModelQueries.columns(RunTable.READ_MODEL),
                 condition,
                 rowsMax < Integer.MAX_VALUE ? Sql.of("LIMIT ?", rowsMax) : Sql.of(""));
         query.stream(session, row -> {
-            StoredRun stored = RunQueries.READ_MODEL.row(row);
+            StoredRun stored = RunTable.READ_MODEL.row(row);
             runsOf.apply(stored).forEach(run -> joiner.add(new ItemRun(stored.ref(), run)));
             return true;
         });

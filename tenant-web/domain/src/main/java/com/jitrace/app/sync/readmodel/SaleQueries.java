@@ -1,6 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
@@ -8,7 +10,8 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Reads sales from a brand's read model, in the caller's session. */
-public record SaleQueries(Session session) {
+@Dependent
+public class SaleQueries {
     private static final int PAGE_ROWS = 2_000;
 
     /**
@@ -28,6 +31,13 @@ public record SaleQueries(Session session) {
             String opening) {}
 
     record SaleStep(boolean sold, int firstIndex, int lastIndex) {}
+
+    private final Session session;
+
+    @Inject
+    SaleQueries(Session session) {
+        this.session = session;
+    }
 
     /** The sales of these authors among the items {@code first} to {@code last} of a batch, the newest first. They are read as they are needed. */
     public Stream<Sale> of(Collection<String> authors, String ref, int first, int last) {
@@ -67,7 +77,7 @@ public record SaleQueries(Session session) {
 
     private List<Sale> page(Sql wanted) {
         return Sql.of(
-                        "SELECT e.leaf_index, e.part, e.author, " + ReportedSteps.SELLER
+                        "SELECT e.leaf_index, e.part, e.author, " + ForeignReturnQueries.SELLER
                                 + " AS seller, e.first_index, e.last_index,"
                                 + " IF(e.captured_at > 0, e.captured_at, e.block_time) AS sold_at, e.region, e.opening FROM rm_event e"
                                 + " WHERE ? ORDER BY e.leaf_index DESC, e.part DESC LIMIT ?",

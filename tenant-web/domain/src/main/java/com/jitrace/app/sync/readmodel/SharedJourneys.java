@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
-import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -14,10 +15,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Divides items into neighbours that have the same journey, with few queries for many items. Corrections and what they took back are left out. */
-public record SharedJourneys(Session session) {
+@Dependent
+public class SharedJourneys {
     private static final int SPANS_PER_QUERY_MAX = 200;
     private static final Set<String> CORRECTABLE =
             Set.of("release", "commission", "ship", "receive", "sell", "return", "cancel", "destroy");
@@ -27,6 +28,20 @@ public record SharedJourneys(Session session) {
      * @param events oldest first
      */
     public record SharedJourney(Run run, List<ItemEvent> events) {}
+
+    private final ItemEventRepository itemEventRepository;
+    private final ItemHistoryQueries itemHistoryQueries;
+    private final ReadModelQueries readModelQueries;
+
+    @Inject
+    SharedJourneys(
+            ItemEventRepository itemEventRepository,
+            ItemHistoryQueries itemHistoryQueries,
+            ReadModelQueries readModelQueries) {
+        this.itemEventRepository = itemEventRepository;
+        this.itemHistoryQueries = itemHistoryQueries;
+        this.readModelQueries = readModelQueries;
+    }
 
     /**
      * @param spans ascending and disjoint
@@ -38,13 +53,7 @@ public record SharedJourneys(Session session) {
 
     /** The items of a step with their journeys up to and including it; without those for which it was corrected. */
     public List<SharedJourney> upTo(ItemEvent step, Set<Integer> cuts) {
-        long lastCorrection = Sql.of(
-                        "SELECT COALESCE(MAX(leaf_index), 0) FROM rm_event FORCE INDEX (rm_event_act) WHERE ref = ? AND act = 'correct' AND first_index <= ? AND last_index >= ? AND author = ?",
-                        step.ref(),
-                        step.last(),
-                        step.first(),
-                        step.author())
-                .number(session);
+        long lastCorrection = itemHistoryQueries.lastCorrection(step);
         return read(
                         step.ref(),
                         List.of(new Run.Span(step.first(), step.last())),
@@ -92,7 +101,7 @@ public record SharedJourneys(Session session) {
         List<SharedJourney> all = new ArrayList<>();
         for (int from = 0; from < spans.size(); from += SPANS_PER_QUERY_MAX) {
             List<Run.Span> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
-            all.addAll(divide(ref, some, cuts, new ItemEventRepository(session).near(ref, some, leafMax)));
+            all.addAll(divide(ref, some, cuts, itemEventRepository.near(ref, some, leafMax)));
         }
         return all;
     }
@@ -107,9 +116,9 @@ public record SharedJourneys(Session session) {
         events.forEach(event ->
                 journeys.subMap(event.first(), event.last() + 1).values().forEach(journey -> journey.add(event)));
         NavigableMap<Integer, Run> runs = new TreeMap<>();
-        RunQueries.READ_MODEL
+        readModelQueries
                 .read(
-                        session,
+                        RunTable.READ_MODEL,
                         ref,
                         journeys.keySet().stream()
                                 .map(start -> new Run.Span(start, start))

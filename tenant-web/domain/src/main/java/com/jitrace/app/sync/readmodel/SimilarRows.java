@@ -5,10 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * Inserts rows of which many differ only in a few numbers, like those of a sale of scattered items. Their common values are sent once, and the numbers
@@ -22,13 +19,19 @@ public final class SimilarRows {
 
     private final Map<List<?>, List<List<Number>>> numbersByCommon = new LinkedHashMap<>();
 
+    private final ItemQueries itemQueries;
+
+    SimilarRows(ItemQueries itemQueries) {
+        this.itemQueries = itemQueries;
+    }
+
     /** The row's columns are those of the common values, and then those of the whole numbers. */
     public void add(List<?> common, List<Number> numbers) {
         numbersByCommon.computeIfAbsent(common, first -> new ArrayList<>()).add(numbers);
     }
 
     /** Like {@link Sql#insert}, but in any order. */
-    public void insert(Session session, String before, String after) {
+    public void insert(String before, String after) {
         List<List<?>> others = new ArrayList<>();
         numbersByCommon.forEach((common, rows) -> {
             if (rows.size() < SIMILAR_ROWS_MIN) {
@@ -38,18 +41,9 @@ public final class SimilarRows {
             }
             for (int from = 0; from < rows.size(); from += ROWS_PER_INSERT_MAX) {
                 List<List<Number>> some = rows.subList(from, Math.min(rows.size(), from + ROWS_PER_INSERT_MAX));
-                Sql.of(before + " SELECT ?, n.* FROM ? n" + after, common, table(some))
-                        .execute(session);
+                itemQueries.insertSimilar(before, after, common, some);
             }
         });
-        Sql.insert(session, before, others, after);
-    }
-
-    private static Sql table(List<List<Number>> rows) {
-        String columns = IntStream.range(0, rows.getFirst().size())
-                .mapToObj(column -> "n" + column + " BIGINT PATH '$[" + column + "]'")
-                .collect(Collectors.joining(", "));
-        // Java writes lists of whole numbers as JSON does
-        return Sql.of("JSON_TABLE(?, '$[*]' COLUMNS (" + columns + "))", rows.toString());
+        itemQueries.insertOthers(before, others, after);
     }
 }

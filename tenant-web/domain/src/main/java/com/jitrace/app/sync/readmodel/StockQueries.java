@@ -1,13 +1,22 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.List;
 import org.hibernate.Session;
 
 /** SQL about the sums of goods and their shipments, for packages that join them with tables of their own. */
-public final class StockQueries {
-    private StockQueries() {}
+@Dependent
+public class StockQueries {
+
+    private final Session session;
+
+    @Inject
+    StockQueries(Session session) {
+        this.session = session;
+    }
 
     /** The condition that the party in this column has held goods, which it does only by a receipt or release of its own. */
     public static Sql hasHeldGoods(String partyColumn) {
@@ -94,7 +103,12 @@ public final class StockQueries {
     }
 
     /** The last time up to this one at which goods became due; 0 if none did. */
-    public static long lastDue(Session session, long now) {
+    public long lastDue(long now) {
         return Sql.of("SELECT MAX(due) FROM rm_holding WHERE due <= ?", now).number(session);
+    }
+
+    public long itemsInTrade() {
+        return Sql.of("SELECT SUM(items) FROM rm_holding WHERE product_id <> '' AND status IN ('released', 'sold')")
+                .number(session);
     }
 }

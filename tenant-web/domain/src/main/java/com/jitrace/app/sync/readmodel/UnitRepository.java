@@ -1,6 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -14,9 +16,19 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Queries about packed units, in the caller's transaction. */
-public record UnitRepository(Session session) {
+@Dependent
+public class UnitRepository {
 
     private static final int IDS_PER_QUERY_MAX = 500;
+
+    private final Session session;
+    private final RunRepository runRepository;
+
+    @Inject
+    UnitRepository(Session session, RunRepository runRepository) {
+        this.session = session;
+        this.runRepository = runRepository;
+    }
 
     public Optional<PackedUnit> find(String id) {
         return Optional.ofNullable(session.find(PackedUnit.class, id));
@@ -70,7 +82,7 @@ public record UnitRepository(Session session) {
     }
 
     private List<ItemRun> directlyIn(List<String> ids) {
-        return new RunRepository(session).unmarkedWhere(Sql.of("r.unit IN (?)", ids));
+        return runRepository.unmarkedWhere(Sql.of("r.unit IN (?)", ids));
     }
 
     private static <T> List<T> inPortions(List<String> ids, Function<List<String>, List<T>> query) {

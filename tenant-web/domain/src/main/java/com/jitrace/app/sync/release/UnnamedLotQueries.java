@@ -1,21 +1,32 @@
 package com.jitrace.app.sync.release;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.List;
 import org.hibernate.Session;
 
 /** The items whose lot is on the chain, but whose lot number is not stored. */
-public record UnnamedLotQueries(Session session) {
+@Dependent
+public class UnnamedLotQueries {
     private static final Sql RUNS = Sql.of(
-            "rm_lot l STRAIGHT_JOIN rm_run r ON r.lot = l.id WHERE ?", Opening.isMissingFor(Sql.of("l.commitment")));
+            "rm_lot l STRAIGHT_JOIN rm_run r ON r.lot = l.id WHERE ?",
+            OpeningRepository.isMissingFor(Sql.of("l.commitment")));
     private static final Sql RECALLED =
             Sql.of("l.id IN (SELECT target FROM rm_recall WHERE scope = 'lot' AND lifted_at = 0)");
 
     /** Consecutive items of one lot, counted from 0. */
     public record Range(
             String lotId, String productId, String ref, int firstIndex, int lastIndex, boolean lotRecalled) {}
+
+    private final Session session;
+
+    @Inject
+    UnnamedLotQueries(Session session) {
+        this.session = session;
+    }
 
     /** No item may leave a recalled lot, so those do not count. */
     public boolean anyToName() {

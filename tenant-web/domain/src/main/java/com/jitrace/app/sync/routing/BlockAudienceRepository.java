@@ -4,6 +4,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Ship;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +19,8 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Which entries concern which party, in a transaction on the control database. */
-public record BlockAudienceRepository(Session control) {
+@Dependent
+public class BlockAudienceRepository {
     /** @param forPartners whether it stands for all who act for the party, who hear of its recalls */
     record Reader(String party, boolean forPartners) {}
 
@@ -35,9 +38,18 @@ public record BlockAudienceRepository(Session control) {
         }
     }
 
+    private final Session session;
+    private final ShippedUnitRepository shippedUnitRepository;
+
+    @Inject
+    BlockAudienceRepository(Session session, ShippedUnitRepository shippedUnitRepository) {
+        this.session = session;
+        this.shippedUnitRepository = shippedUnitRepository;
+    }
+
     void store(long height, Map<Reader, BitSet> entries) {
         Sql.insert(
-                control,
+                session,
                 "INSERT INTO block_audience (party, for_partners, height, entries)",
                 entries.entrySet().stream()
                         .map(one -> List.<Object>of(
@@ -53,7 +65,7 @@ public record BlockAudienceRepository(Session control) {
         List<Map.Entry<String, String>> rows = Sql.of(
                         "SELECT p.id, COALESCE(b.id, '') FROM party p LEFT JOIN party b ON b.organisation_id = p.tenant_id AND b.tenant_id = p.tenant_id WHERE p.organisation_id = ?",
                         organisation.value())
-                .list(control, row -> Map.entry(row.getString(1), row.getString(2)));
+                .list(session, row -> Map.entry(row.getString(1), row.getString(2)));
         return new Parties(
                 rows.stream().map(Map.Entry::getKey).collect(Collectors.toSet()),
                 rows.stream()
@@ -91,7 +103,7 @@ public record BlockAudienceRepository(Session control) {
                         blocks,
                         blocks)
                 .list(
-                        control,
+                        session,
                         row -> Map.entry(
                                 new OrganisationId(row.getString(1)),
                                 new Share(row.getLong(2), row.getBoolean(4) || isReceiver.test(row.getString(3)))))
@@ -106,7 +118,7 @@ public record BlockAudienceRepository(Session control) {
                                 "SELECT MAX(height) FROM block_audience WHERE party = ? AND for_partners = ?",
                                 reader.party(),
                                 reader.forPartners())
-                        .number(control))
+                        .number(session))
                 .max()
                 .orElse(0);
     }
@@ -124,7 +136,7 @@ public record BlockAudienceRepository(Session control) {
         NavigableMap<Long, BitSet> blocks = new TreeMap<>();
         if (!queries.isEmpty()) {
             Sql.joined(" UNION ALL ", queries)
-                    .list(control, row -> Map.entry(row.getLong(1), BitSet.valueOf(row.getBytes(2))))
+                    .list(session, row -> Map.entry(row.getLong(1), BitSet.valueOf(row.getBytes(2))))
                     .forEach(row -> blocks.computeIfAbsent(row.getKey(), first -> new BitSet())
                             .or(row.getValue()));
         }
@@ -143,7 +155,7 @@ public record BlockAudienceRepository(Session control) {
             if (line.statement() instanceof Ship ship
                     && ship.goods() instanceof Goods.OfUnit
                     && parties.own().contains(ship.to())) {
-                PackingList.read(control, line.leaf()).ifPresent(list -> lists.put(line.leaf(), list));
+                shippedUnitRepository.read(line.leaf()).ifPresent(list -> lists.put(line.leaf(), list));
             }
         }
         return new BlockPart(whole.height(), whole.time(), entries, lists);

@@ -22,6 +22,8 @@ import com.jitrace.chain.entry.Recalling;
 import com.jitrace.chain.entry.Revoke;
 import com.jitrace.chain.entry.Scope;
 import com.jitrace.chain.entry.Stock;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
@@ -31,20 +33,25 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Stores whom each entry of one block concerns. Blocks must be routed in their order, in a transaction on the control database. */
 public final class BlockRouter {
-    private final Session control;
+
     private final BlockPart block;
     private final RoutedSubjectRepository subjects;
     private final RoutedGoods goods;
+    private final BlockAudienceRepository blockAudienceRepository;
 
-    public BlockRouter(Session control, BlockPart block) {
-        this.control = control;
+    public BlockRouter(
+            BlockAudienceRepository blockAudienceRepository,
+            RoutedGoods.Factory routedGoodsFactory,
+            RoutedSubjectRepository.Factory routedSubjectRepositoryFactory,
+            BlockPart block) {
+        this.blockAudienceRepository = blockAudienceRepository;
+
         this.block = block;
-        this.subjects = new RoutedSubjectRepository(control);
-        this.goods = new RoutedGoods(control, subjects, block);
+        this.subjects = routedSubjectRepositoryFactory.create();
+        this.goods = routedGoodsFactory.create(subjects, block);
     }
 
     /** Returns the parties that entries of other authors concern. */
@@ -64,7 +71,7 @@ public final class BlockRouter {
         }
         goods.flush();
         subjects.flush();
-        new BlockAudienceRepository(control).store(block.height(), entries);
+        blockAudienceRepository.store(block.height(), entries);
         return receivers;
     }
 
@@ -135,5 +142,27 @@ public final class BlockRouter {
 
     private static Set<String> with(Collection<String> parties, String another) {
         return Stream.concat(parties.stream(), Stream.of(another)).collect(Collectors.toSet());
+    }
+
+    /** Holds what each {@link BlockRouter} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final BlockAudienceRepository blockAudienceRepository;
+        private final RoutedGoods.Factory routedGoodsFactory;
+        private final RoutedSubjectRepository.Factory routedSubjectRepositoryFactory;
+
+        @Inject
+        Factory(
+                BlockAudienceRepository blockAudienceRepository,
+                RoutedGoods.Factory routedGoodsFactory,
+                RoutedSubjectRepository.Factory routedSubjectRepositoryFactory) {
+            this.blockAudienceRepository = blockAudienceRepository;
+            this.routedGoodsFactory = routedGoodsFactory;
+            this.routedSubjectRepositoryFactory = routedSubjectRepositoryFactory;
+        }
+
+        public BlockRouter create(BlockPart block) {
+            return new BlockRouter(blockAudienceRepository, routedGoodsFactory, routedSubjectRepositoryFactory, block);
+        }
     }
 }

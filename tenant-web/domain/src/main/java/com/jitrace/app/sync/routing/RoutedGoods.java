@@ -1,10 +1,11 @@
 package com.jitrace.app.sync.routing;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunQueries;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunTableRepository;
 import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Building;
@@ -17,12 +18,13 @@ import com.jitrace.chain.entry.Movement;
 import com.jitrace.chain.entry.Observe;
 import com.jitrace.chain.entry.Pack;
 import com.jitrace.chain.entry.Packing;
-import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Receive;
 import com.jitrace.chain.entry.Release;
 import com.jitrace.chain.entry.Return;
 import com.jitrace.chain.entry.Sell;
 import com.jitrace.chain.entry.Ship;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,22 +32,34 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /**
  * Follows who has each item and what is packed into what, as far as that decides who must hear of an entry. It ignores corrections: the holder before
  * the corrected entry is still named here, or no longer counts itself as the holder. A party that is named needlessly finds nothing that it may see.
  */
 final class RoutedGoods {
-    private final Session control;
+
     private final RoutedSubjectRepository subjects;
     private final RunBuffer runs;
+    private final RoutedRunRepository routedRunRepository;
+    private final RoutedUnitRepository routedUnitRepository;
+    private final ShippedUnitRepository shippedUnitRepository;
     private final List<List<Object>> unitSteps = new ArrayList<>();
 
-    RoutedGoods(Session control, RoutedSubjectRepository subjects, BlockPart block) {
-        this.control = control;
+    RoutedGoods(
+            ReadModelQueries readModelQueries,
+            RunTableRepository runTableRepository,
+            RoutedRunRepository routedRunRepository,
+            RoutedUnitRepository routedUnitRepository,
+            ShippedUnitRepository shippedUnitRepository,
+            RoutedSubjectRepository subjects,
+            BlockPart block) {
+        this.routedRunRepository = routedRunRepository;
+        this.routedUnitRepository = routedUnitRepository;
+        this.shippedUnitRepository = shippedUnitRepository;
+
         this.subjects = subjects;
-        this.runs = new RunBuffer(control, RunQueries.ROUTING);
+        this.runs = new RunBuffer(readModelQueries, runTableRepository, RunTable.ROUTING);
         List<BatchItems> named = block.entries().stream()
                 .flatMap(line -> line.namedItems().stream())
                 .toList();
@@ -72,12 +86,10 @@ final class RoutedGoods {
         if (movement instanceof Ship ship
                 && !brand.contains(ship.to())
                 && !ship.from().orElse(line.author()).equals(ship.to())) {
-            PackingList.store(control, line.leaf(), within);
+            shippedUnitRepository.store(line.leaf(), within);
         }
         step(unit, movement instanceof Ship ship ? ship.to() : "", line);
-        List<BatchItems> contents = Sql.of(
-                        "SELECT ref, first_index, last_index FROM routed_run WHERE unit IN (?)", within)
-                .list(control, row -> new BatchItems(row.getString(1), Ranges.of(row.getInt(2), row.getInt(3))));
+        List<BatchItems> contents = routedRunRepository.itemsInUnits(within);
         Set<String> parties =
                 change(contents, state -> after(movement, line.author(), state).withUnit(state.unit()));
         parties.addAll(brand);
@@ -89,8 +101,7 @@ final class RoutedGoods {
         List<String> level = List.of(unit);
         while (!level.isEmpty()) {
             all.addAll(level);
-            level = Sql.of("SELECT id FROM routed_unit WHERE inside IN (?)", level)
-                    .texts(control);
+            level = routedUnitRepository.unitsInside(level);
         }
         return all;
     }
@@ -129,13 +140,9 @@ final class RoutedGoods {
         List<String> inner = packing.contents().units();
         change(packing.contents().items(), state -> heldBy(line.author(), state).withUnit(around));
         if (around.isEmpty()) {
-            Sql.of("DELETE FROM routed_unit WHERE id IN (?)", inner).execute(control);
+            routedUnitRepository.deleteAll(inner);
         } else {
-            Sql.insert(
-                    control,
-                    "INSERT INTO routed_unit (id, inside)",
-                    inner.stream().map(id -> List.of(id, around)).toList(),
-                    "");
+            routedUnitRepository.insertAll(inner, around);
         }
         step(packing.unit(), "", line);
         inner.forEach(id -> step(id, "", line));
@@ -188,11 +195,42 @@ final class RoutedGoods {
 
     void flush() {
         runs.flush();
-        Sql.insert(
-                control,
-                "INSERT INTO routed_unit_step (unit, leaf_index, act, author, to_party, entry, block_time)",
-                unitSteps,
-                "");
+        routedUnitRepository.insertSteps(unitSteps);
         unitSteps.clear();
+    }
+
+    /** Holds what each {@link RoutedGoods} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final ReadModelQueries readModelQueries;
+        private final RunTableRepository runTableRepository;
+        private final RoutedRunRepository routedRunRepository;
+        private final RoutedUnitRepository routedUnitRepository;
+        private final ShippedUnitRepository shippedUnitRepository;
+
+        @Inject
+        Factory(
+                ReadModelQueries readModelQueries,
+                RunTableRepository runTableRepository,
+                RoutedRunRepository routedRunRepository,
+                RoutedUnitRepository routedUnitRepository,
+                ShippedUnitRepository shippedUnitRepository) {
+            this.readModelQueries = readModelQueries;
+            this.runTableRepository = runTableRepository;
+            this.routedRunRepository = routedRunRepository;
+            this.routedUnitRepository = routedUnitRepository;
+            this.shippedUnitRepository = shippedUnitRepository;
+        }
+
+        RoutedGoods create(RoutedSubjectRepository subjects, BlockPart block) {
+            return new RoutedGoods(
+                    readModelQueries,
+                    runTableRepository,
+                    routedRunRepository,
+                    routedUnitRepository,
+                    shippedUnitRepository,
+                    subjects,
+                    block);
+        }
     }
 }

@@ -1,6 +1,8 @@
 package com.jitrace.app.sync.routing;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,13 +14,14 @@ import org.hibernate.Session;
 
 /** The parties that hear of every entry about a batch, lot, unit, licence or authorisation; in one transaction on the control database. */
 final class RoutedSubjectRepository {
-    private final Session control;
+
+    private final Session session;
     private final Map<String, Set<String>> known = new HashMap<>();
     private final Map<String, List<String>> brands = new HashMap<>();
     private final List<List<String>> added = new ArrayList<>();
 
-    RoutedSubjectRepository(Session control) {
-        this.control = control;
+    RoutedSubjectRepository(Session session) {
+        this.session = session;
     }
 
     Set<String> of(String subject) {
@@ -38,7 +41,7 @@ final class RoutedSubjectRepository {
         flush();
         Map<String, Set<String>> found = Sql.of(
                         "SELECT subject, party FROM routed_subject WHERE subject IN (?)", unknown)
-                .list(control, row -> Map.entry(row.getString(1), row.getString(2)))
+                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
                 .stream()
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toUnmodifiableSet())));
@@ -52,7 +55,7 @@ final class RoutedSubjectRepository {
 
     void flush() {
         Sql.insert(
-                control,
+                session,
                 "INSERT INTO routed_subject (subject, party)",
                 added,
                 " ON DUPLICATE KEY UPDATE party = party");
@@ -74,8 +77,23 @@ final class RoutedSubjectRepository {
             Sql.of(
                             "SELECT p.id, b.id FROM party p JOIN party b ON b.organisation_id = p.tenant_id AND b.tenant_id = p.tenant_id WHERE p.id IN (?)",
                             unknown)
-                    .list(control, row -> Map.entry(row.getString(1), row.getString(2)))
+                    .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
                     .forEach(row -> brands.put(row.getKey(), List.of(row.getValue())));
+        }
+    }
+
+    /** Holds what each {@link RoutedSubjectRepository} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final Session session;
+
+        @Inject
+        Factory(Session session) {
+            this.session = session;
+        }
+
+        RoutedSubjectRepository create() {
+            return new RoutedSubjectRepository(session);
         }
     }
 }

@@ -72,9 +72,7 @@ class MillionChecksIT {
             long today = Duration.ofMillis(APPLICATION.clock().millis()).toDays();
             long released = median("the release's year", () -> {
                 assertThat(channels.choices(year).partners()).isNotEmpty();
-                APPLICATION
-                        .the(Databases.class)
-                        .of(BRAND.id(), session -> release.readPage(session, year.days(), today));
+                APPLICATION.the(Databases.class).inTransaction(BRAND.id(), () -> release.readPage(year.days(), today));
             });
             Ratio.atMost(
                     "a year's map to the release's",

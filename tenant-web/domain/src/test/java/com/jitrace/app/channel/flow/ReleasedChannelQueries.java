@@ -40,10 +40,10 @@ final class ReleasedChannelQueries extends URLClassLoader {
     }
 
     /** Returns what each query has read. */
-    List<Object> readPage(Session session, int days, long today) {
+    List<Object> readPage(int days, long today) {
         try {
             Object filter = make(ChannelFilter.class, days, "", "", "");
-            Object queries = make(ChannelQueries.class, session, filter, today);
+            Object queries = make(ChannelQueries.class, filter, today);
             List<Object> results = new ArrayList<>();
             for (String name : OF_THE_PAGE) {
                 Method query = queries.getClass().getDeclaredMethod(name);

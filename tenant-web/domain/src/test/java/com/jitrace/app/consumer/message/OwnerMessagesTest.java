@@ -129,10 +129,11 @@ class OwnerMessagesTest {
         messages.approve(messages.askToRecall(items(1, 1)));
         APPLICATION
                 .the(Databases.class)
-                .of(
+                .inTransaction(
                         channel.brand().id(),
-                        session -> new OwnerMessageRepository(
-                                        session, APPLICATION.clock().millis())
+                        () -> APPLICATION
+                                .the(OwnerMessageRepository.Factory.class)
+                                .create(APPLICATION.clock().millis())
                                 .take());
         messages.send();
         assertThat(phone.take()).isEmpty();

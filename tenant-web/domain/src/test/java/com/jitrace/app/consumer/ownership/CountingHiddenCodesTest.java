@@ -10,6 +10,7 @@ import com.jitrace.app.consumer.scananalysis.Score;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.testing.TestApplication;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -57,9 +58,10 @@ class CountingHiddenCodesTest {
         int index = person.item().issued().index();
         return APPLICATION
                 .the(Databases.class)
-                .of(
+                .inTransaction(
                         BAGS.brand().id(),
-                        session -> new CheckHistoryRepository(session)
+                        () -> TestApplication.running()
+                                .the(CheckHistoryRepository.class)
                                 .of(BAGS.ref(), index, APPLICATION.clock().millis()))
                 .score();
     }

@@ -23,6 +23,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
@@ -256,7 +257,11 @@ class DisputesTest {
         int index = person.item().issued().index();
         return APPLICATION
                 .the(Databases.class)
-                .of(WINE.brand().id(), session -> new AlertRepository(session).ofItem(WINE.ref(), index))
+                .inTransaction(
+                        WINE.brand().id(),
+                        () -> TestApplication.running()
+                                .the(AlertRepository.class)
+                                .ofItem(WINE.ref(), index))
                 .stream()
                 .map(alert -> alert.finding().kind())
                 .toList();

@@ -51,11 +51,7 @@ class HandingOnTest {
         String party = seller.item().brandParty();
         SecretKey ofBrand = SecretKey.ofSeed(APPLICATION
                 .the(Databases.class)
-                .of(
-                        brand,
-                        session -> APPLICATION
-                                .the(Keyring.class)
-                                .seed(session, brand, session.find(PartyKey.class, party))));
+                .of(brand, session -> APPLICATION.the(Keyring.class).seed(brand, session.find(PartyKey.class, party))));
         Transfer replayed = seller.presentTo(buyer);
         buyer.presentTo(seller);
         Transfer sound = seller.deal(invite, buyer).transfer();
@@ -69,7 +65,7 @@ class HandingOnTest {
                 replayed)) {
             long id = APPLICATION
                     .the(Databases.class)
-                    .of(brand, session -> outbox.addForOwner(session, brand, party, List.of(forged)));
+                    .inTransaction(brand, () -> outbox.addForOwner(brand, party, List.of(forged)));
             APPLICATION.settle();
             assertThat(outbox.find(brand, id).map(OutboxRow::reason)).contains("OWNER_SIGNATURE");
         }

@@ -43,12 +43,11 @@ public final class OwnerScenes {
             if (claims.size() == CLAIMS_IN_A_BATCH || owners.size() == indices.size()) {
                 APPLICATION
                         .the(Databases.class)
-                        .of(
+                        .inTransaction(
                                 channel.brand().id(),
-                                session -> APPLICATION
+                                () -> APPLICATION
                                         .the(Outbox.class)
-                                        .addForOwner(
-                                                session, channel.brand().id(), any.brandParty(), List.copyOf(claims)));
+                                        .addForOwner(channel.brand().id(), any.brandParty(), List.copyOf(claims)));
                 APPLICATION.settle();
                 claims.clear();
             }

@@ -6,8 +6,8 @@ import static com.jitrace.app.consumer.ownership.TestOwner.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.Alert;
-import com.jitrace.app.channel.alert.AlertWording;
 import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.alert.AlertWording;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.consumer.verification.Wording;
@@ -19,6 +19,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
@@ -100,6 +101,10 @@ class RegisteredFarAwayTest {
         int index = buyer.item().issued().index();
         return APPLICATION
                 .the(Databases.class)
-                .of(BAGS.brand().id(), session -> new AlertRepository(session).ofItem(BAGS.ref(), index));
+                .inTransaction(
+                        BAGS.brand().id(),
+                        () -> TestApplication.running()
+                                .the(AlertRepository.class)
+                                .ofItem(BAGS.ref(), index));
     }
 }

@@ -91,7 +91,7 @@ class ReportLimitsTest {
     private boolean isDue() {
         Chore.Schedule schedule = APPLICATION.the(ReportErasureChore.class).schedule(brand.id());
         long now = APPLICATION.clock().millis();
-        return databases.of(brand.id(), session -> schedule.dueAt(session, new Chore.Look(now, false)) <= now);
+        return databases.inTransaction(brand.id(), () -> schedule.dueAt(new Chore.Look(now, false)) <= now);
     }
 
     private String reportWithContact() throws IOException {

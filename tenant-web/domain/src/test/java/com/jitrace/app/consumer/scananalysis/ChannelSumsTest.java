@@ -52,11 +52,16 @@ class ChannelSumsTest {
         store(200, 100);
         assertSumsAreRight();
 
-        DATABASES.of(brand.id(), session -> {
-            new SightingRepository(session, Sql.of("item_index % 5 = 0"))
+        DATABASES.inTransaction(brand.id(), () -> {
+            APPLICATION
+                    .the(SightingRepository.Factory.class)
+                    .create(Sql.of("item_index % 5 = 0"))
                     .with(Concern.OUTSIDE)
                     .changeTo(Concern.LOST);
-            new SightingRepository(session, Sql.of("item_index % 7 = 0 AND place = 'IT-25'")).delete();
+            APPLICATION
+                    .the(SightingRepository.Factory.class)
+                    .create(Sql.of("item_index % 7 = 0 AND place = 'IT-25'"))
+                    .delete();
             return true;
         });
 
@@ -71,7 +76,7 @@ class ChannelSumsTest {
         assertThat(brand.as(Role.BRAND_USER, () -> CHANNELS.outside(all(1))).items())
                 .isGreaterThan(12_000);
 
-        while (!DATABASES.of(brand.id(), ChannelSumRepository::addPortion)) {
+        while (!DATABASES.inTransaction(brand.id(), APPLICATION.the(ChannelSumRepository.Factory.class)::addPortion)) {
             store(10, 20);
         }
 
@@ -91,7 +96,8 @@ class ChannelSumsTest {
 
     @Test
     void sumsAreForgottenWithTheirSightings() {
-        Sql old = Sql.of("SELECT COUNT(*) FROM channel_sum WHERE first_day < ?", today() - CheckBatchRepository.KEPT_DAYS);
+        Sql old = Sql.of(
+                "SELECT COUNT(*) FROM channel_sum WHERE first_day < ?", today() - CheckBatchRepository.KEPT_DAYS);
         store(List.of(check(1, today() - CheckBatchRepository.KEPT_DAYS - 1, new Addition.Reader("IT-25"), "IT-25")));
         assertThat(DATABASES.read(brand.id(), old::number)).isPositive();
 
@@ -216,9 +222,12 @@ class ChannelSumsTest {
     }
 
     private boolean usesSums() {
-        return DATABASES.of(
+        return DATABASES.inTransaction(
                 brand.id(),
-                session -> ChannelSumQueries.ifUsable(session, today(), today()).isPresent());
+                () -> APPLICATION
+                        .the(ChannelSumQueries.Factory.class)
+                        .ifUsable(today(), today())
+                        .isPresent());
     }
 
     private static ChannelFilter all(int days) {

@@ -17,7 +17,10 @@ class KnownChecksTest {
             APPLICATION.the(Organisations.class).prepare();
 
     private final Databases databases = APPLICATION.the(Databases.class);
-    private final KnownChecks known = new KnownChecks(APPLICATION.the(QueryCache.class));
+    private final KnownChecks known = new KnownChecks(
+            APPLICATION.the(QueryCache.class),
+            APPLICATION.the(CheckHistoryRepository.class),
+            APPLICATION.the(FirstCheckRepository.class));
 
     @Test
     void historiesFromBeforeAndAfterThePageWasReadAreFound() {
@@ -45,9 +48,10 @@ class KnownChecksTest {
     }
 
     private void mark(String ref, int first, int count) {
-        databases.of(BRAND, session -> {
+        databases.inTransaction(BRAND, () -> {
             IntStream.range(first, first + count)
-                    .forEach(index -> new CheckHistoryRepository(session)
+                    .forEach(index -> APPLICATION
+                            .the(CheckHistoryRepository.class)
                             .mark(
                                     ref,
                                     index,
@@ -59,10 +63,9 @@ class KnownChecksTest {
 
     private CodeMark markOf(String ref, int index) {
         return databases
-                .read(
+                .readOnly(
                         BRAND,
-                        session -> known.of(
-                                session, BRAND, ref, index, APPLICATION.clock().millis()))
+                        () -> known.of(BRAND, ref, index, APPLICATION.clock().millis()))
                 .mark();
     }
 }

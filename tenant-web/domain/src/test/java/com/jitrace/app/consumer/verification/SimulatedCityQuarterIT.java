@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFilter;
+import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.channel.alert.AlertRaised;
 import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.channel.alert.AlertQueries;
-import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.SimulatedCounting;
 import com.jitrace.app.consumer.scananalysis.StoringChecks;
@@ -35,7 +35,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -107,8 +106,8 @@ class SimulatedCityQuarterIT {
                 .collect(Collectors.groupingBy(
                         scan -> turns.merge(scan.bottle(), 1, Integer::sum), TreeMap::new, Collectors.toList()))
                 .values()) {
-            databases.read(brand.id(), session -> {
-                turn.forEach(scan -> answer(facts(session, scan), scan, counting));
+            databases.readOnly(brand.id(), () -> {
+                turn.forEach(scan -> answer(facts(scan), scan, counting));
                 return true;
             });
             counting.write();
@@ -137,7 +136,7 @@ class SimulatedCityQuarterIT {
     }
 
     /** The bottle left the distillery two weeks ago, and its dealer has recorded nothing. */
-    private ItemFacts facts(Session session, SimulatedDealers.Scan scan) {
+    private ItemFacts facts(SimulatedDealers.Scan scan) {
         SimulatedDealers.Bottle bottle = scan.bottle();
         String dealer = bottle.dealer().party();
         long now = Duration.ofDays(firstDay + scan.day()).toMillis();
@@ -171,7 +170,9 @@ class SimulatedCityQuarterIT {
                 Optional.empty(),
                 territories.wayOf(state, journey, false, GoodsMark.NONE),
                 territories.markets(List.of()),
-                checked.add(bottle) ? History.NONE : new CheckHistoryRepository(session).of(bottle.ref(), bottle.index(), now),
+                checked.add(bottle)
+                        ? History.NONE
+                        : APPLICATION.the(CheckHistoryRepository.class).of(bottle.ref(), bottle.index(), now),
                 false,
                 "",
                 false,
@@ -190,7 +191,8 @@ class SimulatedCityQuarterIT {
                         .list(session, row -> row.getLong(1))
                         .stream()
                         .filter(pressing::add)
-                        .map(id -> new AlertRepository(session).find(id).orElseThrow())
+                        .map(id ->
+                                APPLICATION.the(AlertRepository.class).find(id).orElseThrow())
                         .toList());
     }
 

@@ -6,21 +6,21 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertQueries;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.Strength;
 import com.jitrace.app.consumer.scananalysis.Addition;
 import com.jitrace.app.consumer.scananalysis.Check;
-import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.StoringChecks;
 import com.jitrace.app.consumer.unsealing.Seal;
 import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.mark.GoodsMark;
-import com.jitrace.app.goods.mark.GoodsMarked;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.goods.mark.GoodsMarked;
 import com.jitrace.app.goods.mark.MarkedGoods;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Role;
@@ -43,7 +43,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -85,9 +84,10 @@ class SimulatedQuarterIT {
         long honest = market.scans.stream()
                 .filter(scan -> scan.honest() && !scan.source().equals(SimulatedMarket.HOSTILE))
                 .count();
-        List<Alert> slanders = databases.of(
+        List<Alert> slanders = databases.inTransaction(
                 brand.id(),
-                session -> new AlertRepository(session)
+                () -> APPLICATION
+                        .the(AlertRepository.class)
                         .open(Sql.of(
                                 "IF(a.lot = '', a.ref, a.lot) IN (?)",
                                 market.slandered.stream()
@@ -127,27 +127,28 @@ class SimulatedQuarterIT {
                     .the(StoringChecks.class)
                     .store(
                             brand.id(),
-                            databases.read(
+                            databases.readOnly(
                                     brand.id(),
-                                    session -> turn.stream()
-                                            .map(scan -> answer(session, scan))
+                                    () -> turn.stream()
+                                            .map(scan -> answer(scan))
                                             .toList()));
         }
         APPLICATION.deliverEvents();
     }
 
     private void markStolen(SimulatedMarket.Lot lot) {
-        lossIds.put(lot, databases.of(brand.id(), session -> {
-            APPLICATION.the(Events.class).publish(session, new GoodsMarked(lot.ref()));
-            return new GoodsMarkRepository(session)
+        lossIds.put(lot, databases.inTransaction(brand.id(), () -> {
+            APPLICATION.the(Events.class).publish(new GoodsMarked(lot.ref()));
+            return APPLICATION
+                    .the(GoodsMarkRepository.class)
                     .add(
                             new MarkedGoods(0, GoodsMark.STOLEN, "", lot.ref(), "", "", 1, 0, 0),
                             Pieces.of(lot.ref(), 0, SimulatedMarket.PALLET_ITEMS - 1));
         }));
     }
 
-    private Check answer(Session session, SimulatedMarket.Scan scan) {
-        ItemFacts facts = facts(session, scan);
+    private Check answer(SimulatedMarket.Scan scan) {
+        ItemFacts facts = facts(scan);
         String colour = SimulatedVerdicts.colour(facts, CheckLocation.named(scan.typed()));
         honestWarnings += scan.honest() && (colour.equals("amber") || colour.equals("red")) ? 1 : 0;
         assertThat(colour.equals("green")
@@ -171,7 +172,7 @@ class SimulatedQuarterIT {
                 scan.source());
     }
 
-    private ItemFacts facts(Session session, SimulatedMarket.Scan scan) {
+    private ItemFacts facts(SimulatedMarket.Scan scan) {
         SimulatedMarket.Item item = scan.item();
         SimulatedMarket.Lot lot = item.lot();
         long now = Duration.ofDays(firstDay + scan.day()).toMillis();
@@ -216,7 +217,9 @@ class SimulatedQuarterIT {
                         false,
                         stolen ? GoodsMark.STOLEN : item.tester() ? GoodsMark.TESTER : GoodsMark.NONE),
                 territories.markets(List.of()),
-                checked.add(item) ? History.NONE : new CheckHistoryRepository(session).of(lot.ref(), item.index(), now),
+                checked.add(item)
+                        ? History.NONE
+                        : APPLICATION.the(CheckHistoryRepository.class).of(lot.ref(), item.index(), now),
                 false,
                 "Gift set",
                 false,
@@ -240,7 +243,10 @@ class SimulatedQuarterIT {
                 brand.id(),
                 session ->
                         Sql.of("SELECT id FROM alert WHERE strength > 0").list(session, row -> row.getLong(1)).stream()
-                                .map(id -> new AlertRepository(session).find(id).orElseThrow())
+                                .map(id -> APPLICATION
+                                        .the(AlertRepository.class)
+                                        .find(id)
+                                        .orElseThrow())
                                 .toList());
     }
 

@@ -2,8 +2,8 @@ package com.jitrace.app.consumer.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
+import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.consumer.scananalysis.Visit;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.movement.RecordingMovements;
@@ -86,8 +86,9 @@ class VerifyingTest {
     }
 
     private static void mark(int item, CodeMark mark) {
-        APPLICATION.the(Databases.class).of(BOTTLES.brand().id(), session -> {
-            new CheckHistoryRepository(session)
+        APPLICATION.the(Databases.class).inTransaction(BOTTLES.brand().id(), () -> {
+            APPLICATION
+                    .the(CheckHistoryRepository.class)
                     .mark(BOTTLES.ref(), item, mark, APPLICATION.clock().millis());
             return true;
         });

@@ -157,11 +157,9 @@ class SendingToChatsTest {
     @Test
     void aCriticalNoticeSaysSoAndAnOlderEventHasNoSeverity() {
         TestChat chat = add(ChatFormat.FEISHU, Language.ENGLISH);
-        APPLICATION.the(Databases.class).of(BRAND.id(), session -> {
-            APPLICATION
-                    .the(Events.class)
-                    .publish(session, new NoticeReceived("a".repeat(32), "Kugel", "L9", Severity.CRITICAL));
-            APPLICATION.the(Events.class).publish(session, new NoticeReceived("b".repeat(32), "Kugel", "L10", null));
+        APPLICATION.the(Databases.class).inTransaction(BRAND.id(), () -> {
+            APPLICATION.the(Events.class).publish(new NoticeReceived("a".repeat(32), "Kugel", "L9", Severity.CRITICAL));
+            APPLICATION.the(Events.class).publish(new NoticeReceived("b".repeat(32), "Kugel", "L10", null));
             return true;
         });
         APPLICATION.deliverEvents();

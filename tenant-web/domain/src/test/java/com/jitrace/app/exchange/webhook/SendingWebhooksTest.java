@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.hibernate.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -211,12 +212,12 @@ class SendingWebhooksTest {
     void aQueuedMessageOutlivesACrashOfItsSender() {
         NewMessage message = new NewMessage("query.result", "1", "<a/>", Map.of("content-type", "application/xml"));
         MessageQueue queue = APPLICATION.the(MessageQueue.class);
-        databases.of(BRAND.id(), session -> queue.add(session, hook.id(), message));
+        databases.inTransaction(BRAND.id(), () -> queue.add(hook.id(), message));
         assertThatThrownBy(() -> APPLICATION.the(SendingMessages.class).sendNext(BRAND.id(), hook.id(), () -> {
                     throw new IllegalStateException("killed");
                 }))
                 .hasMessage("killed");
-        databases.of(BRAND.id(), session -> queue.add(session, hook.id(), message));
+        databases.inTransaction(BRAND.id(), () -> queue.add(hook.id(), message));
 
         pass(Duration.ofMinutes(10));
         assertThat(receiver.take())
@@ -228,14 +229,18 @@ class SendingWebhooksTest {
     @Test
     void theReferenceLibraryAcceptsTheSignature() throws Exception {
         Clock real = Clock.systemUTC();
-        WebhookSecrets secrets =
-                new WebhookSecrets(databases, APPLICATION.the(Keyring.class), new SecureRandom(), real);
+        WebhookSecrets secrets = new WebhookSecrets(
+                databases,
+                APPLICATION.the(Keyring.class),
+                new SecureRandom(),
+                real,
+                APPLICATION.the(Session.class),
+                APPLICATION.the(WebhookRepository.class));
         Webhook webhook = listed().webhook();
         TestReceiver.guard()
-                .send(databases.of(
+                .send(databases.inTransaction(
                         BRAND.id(),
-                        session -> secrets.signed(
-                                session,
+                        () -> secrets.signed(
                                 webhook,
                                 new WebhookMessageRepository.Outgoing("msg_1", "{\"name\":\"葡萄酒\"}", Map.of(), 0))));
         Call call = receiver.take().getFirst();
@@ -288,8 +293,8 @@ class SendingWebhooksTest {
 
     private static long publish() {
         long alert = ALERTS.incrementAndGet();
-        return APPLICATION.the(Databases.class).of(BRAND.id(), session -> {
-            APPLICATION.the(Events.class).publish(session, new AlertRaised(alert, "COPIED_CODE", "WEAK", ""));
+        return APPLICATION.the(Databases.class).inTransaction(BRAND.id(), () -> {
+            APPLICATION.the(Events.class).publish(new AlertRaised(alert, "COPIED_CODE", "WEAK", ""));
             return alert;
         });
     }

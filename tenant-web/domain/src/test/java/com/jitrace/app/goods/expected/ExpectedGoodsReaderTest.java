@@ -29,9 +29,9 @@ class ExpectedGoodsReaderTest {
 
         ExpectedGoods goods = application
                 .the(Databases.class)
-                .read(
+                .readOnly(
                         channel.brand().id(),
-                        session -> application.the(ExpectedGoodsReader.class).read(session, wanted));
+                        () -> application.the(ExpectedGoodsReader.class).read(wanted));
         application.settle();
 
         assertThat(goods.contents(goods.states(rest).getFirst().value().unit())).isEqualTo(rest);

@@ -115,7 +115,9 @@ class FirstLabelTest {
     }
 
     private Set<Feature> used() {
-        return APPLICATION.the(Databases.class).of(brand.id(), APPLICATION.the(UsedFeatureQueries.class)::in);
+        return APPLICATION
+                .the(Databases.class)
+                .inTransaction(brand.id(), APPLICATION.the(UsedFeatureQueries.class)::in);
     }
 
     private void decide(SignedIn who, boolean approve) {

@@ -72,8 +72,8 @@ class LongListsIT {
 
     private double seconds(List<Step> steps) {
         long begun = System.nanoTime();
-        Recorded recorded = brand.as(
-                Role.BRAND_ADMIN, () -> movements.record(movements.check(steps), (session, write) -> write.get()));
+        Recorded recorded =
+                brand.as(Role.BRAND_ADMIN, () -> movements.record(movements.check(steps), write -> write.get()));
         assertThat(((Recorded.Waiting) recorded).items()).isEqualTo(steps.size());
         return (System.nanoTime() - begun) / 1e9;
     }

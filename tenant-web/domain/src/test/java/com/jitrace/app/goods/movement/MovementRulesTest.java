@@ -27,7 +27,7 @@ import com.jitrace.app.supply.assembly.DesigningProducts;
 import com.jitrace.app.supply.gate.Sampling;
 import com.jitrace.app.supply.part.Tracing;
 import com.jitrace.app.supply.receiving.ClearingGates;
-import com.jitrace.app.supply.receiving.DecidedScanRepository;
+import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.OverridingDecisions;
 import com.jitrace.app.table.FieldFault;
@@ -196,7 +196,9 @@ class MovementRulesTest {
     }
 
     private static GateScan newest(String gate) {
-        return WORKS.clerk(DecidedScanRepository.class, decidedScanRepository -> decidedScanRepository.newest(gate, Long.MAX_VALUE, 1))
+        return WORKS.clerk(
+                        DecidedScanQueries.class,
+                        decidedScanQueries -> decidedScanQueries.newest(gate, Long.MAX_VALUE, 1))
                 .orElseThrow()
                 .getFirst()
                 .scan();

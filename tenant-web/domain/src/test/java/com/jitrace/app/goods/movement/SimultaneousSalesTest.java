@@ -19,6 +19,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.idempotency.IdempotencyKeys;
 import com.jitrace.app.organisation.idempotency.KeyState;
 import com.jitrace.app.organisation.idempotency.KeyedAnswer;
+import com.jitrace.app.organisation.idempotency.KeyedAnswerRepository;
 import com.jitrace.app.organisation.idempotency.KeyedAttempt;
 import com.jitrace.app.organisation.idempotency.KeyedRequest;
 import com.jitrace.app.organisation.idempotency.StoredAnswer;
@@ -75,6 +76,7 @@ class SimultaneousSalesTest {
             APPLICATION.the(StepWriter.class),
             APPLICATION.the(MovementPlanner.class),
             APPLICATION.the(CurrentUser.class),
+            APPLICATION.the(KeyedAnswerRepository.class),
             Duration.ofHours(1));
 
     /** @param key its idempotency key, or "" */
@@ -238,10 +240,10 @@ class SimultaneousSalesTest {
         AtomicInteger arrivals = new AtomicInteger();
         UnaryOperator<Supplier<Recorded>> lastIsRolledBack = work -> () -> {
             boolean commits = arrivals.incrementAndGet() < 2;
-            try (LateCommit late = DATABASES.commitLate(channel.shop().id(), session -> {})) {
+            try (LateCommit late = DATABASES.commitLate(channel.shop().id(), () -> {})) {
                 Recorded recorded = work.get();
                 if (commits) {
-                    late.commit(session -> {});
+                    late.commit(() -> {});
                 }
                 return recorded;
             }
@@ -260,8 +262,8 @@ class SimultaneousSalesTest {
         sell(sale(0), sale(20), sale(21));
         BatchItems ends = new BatchItems(channel.ref(), Ranges.ofIndices(new int[] {0, 49}));
 
-        List<Outbox.OnTheWay> pending = DATABASES.read(
-                channel.shop().id(), session -> APPLICATION.the(Outbox.class).onTheirWay(session, List.of(ends), 10));
+        List<Outbox.OnTheWay> pending = DATABASES.readOnly(
+                channel.shop().id(), () -> APPLICATION.the(Outbox.class).onTheirWay(List.of(ends), 10));
 
         assertThat(pending).hasSize(1);
     }
@@ -345,7 +347,7 @@ class SimultaneousSalesTest {
     private Recorded alone(Sale sale) {
         soldAlone.add(sale.item());
         MovementPlan plan = APPLICATION.the(MovementPlanner.class).plan(sale.who(), command(sale), Map.of());
-        return DATABASES.of(sale.who().organisation(), plan.writer());
+        return DATABASES.inTransaction(sale.who().organisation(), plan.writer());
     }
 
     private SellGoods command(Sale sale) {

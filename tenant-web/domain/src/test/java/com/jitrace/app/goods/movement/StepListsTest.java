@@ -111,7 +111,7 @@ class StepListsTest {
         return wine.asBrand(() -> {
             CheckedSteps checked = MOVEMENTS.check(steps);
             submissions.addAll(MOVEMENTS
-                    .record(checked, (session, write) -> (Recorded.Waiting) write.get())
+                    .record(checked, write -> (Recorded.Waiting) write.get())
                     .outboxIds());
             return checked.refused().stream()
                     .collect(Collectors.toMap(

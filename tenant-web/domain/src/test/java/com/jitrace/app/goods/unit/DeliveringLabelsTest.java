@@ -36,8 +36,9 @@ class DeliveringLabelsTest {
 
         APPLICATION.settle();
 
-        Optional<String> unit = databases.of(
-                wine.shop().id(), session -> APPLICATION.the(UnitLabelRepository.class).unit(session, SSCC));
+        Optional<String> unit = databases.inTransaction(
+                wine.shop().id(),
+                () -> APPLICATION.the(UnitLabelRepository.class).unit(SSCC));
         assertThat(unit).isPresent();
     }
 }

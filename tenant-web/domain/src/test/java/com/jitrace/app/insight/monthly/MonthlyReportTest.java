@@ -142,7 +142,7 @@ class MonthlyReportTest {
                 List.of());
         return APPLICATION
                 .the(Databases.class)
-                .of(BRAND, session -> APPLICATION.the(RaisingAlerts.class).raise(session, finding))
+                .inTransaction(BRAND, () -> APPLICATION.the(RaisingAlerts.class).raise(finding))
                 .orElseThrow()
                 .id();
     }
@@ -252,9 +252,8 @@ class MonthlyReportTest {
                     .contains("Report for " + ENGLISH.month(MONTH.minusMonths(1)), "France 1 (0)");
         }
         Chore.Schedule schedule = mailing.schedule(BRAND);
-        long due = APPLICATION
-                .the(Databases.class)
-                .of(BRAND, session -> schedule.dueAt(session, new Chore.Look(0, false)));
+        long due =
+                APPLICATION.the(Databases.class).inTransaction(BRAND, () -> schedule.dueAt(new Chore.Look(0, false)));
         assertThat(Instant.ofEpochMilli(due))
                 .isEqualTo(MONTH.plusMonths(1)
                         .atDay(1)

@@ -33,9 +33,12 @@ class OverviewQueriesTest {
                 .isEqualTo(Map.of("FR-ARA", new Figures(30, 10, 0, 0, 0), "DE-HH", new Figures(16, 0, 0, 4, 0)));
         assertThat(wine.asBrand(() -> overviewQueries.byHolder(month)))
                 .containsEntry(wine.shop().party(wine.brand()), new Figures(16, 10, 0, 4, 0));
-        assertThat(wine.asBrand(() -> overviewQueries.byProduct(month)).values()).containsExactly(new Figures(46, 10, 0, 4, 0));
-        assertThat(wine.asShop(() -> overviewQueries.byProduct(month)).values()).containsExactly(new Figures(16, 10, 0, 4, 0));
-        assertThat(wine.asBrand(() -> overviewQueries.byDay(month))).containsOnlyKeys(LocalDate.now(APPLICATION.clock()));
+        assertThat(wine.asBrand(() -> overviewQueries.byProduct(month)).values())
+                .containsExactly(new Figures(46, 10, 0, 4, 0));
+        assertThat(wine.asShop(() -> overviewQueries.byProduct(month)).values())
+                .containsExactly(new Figures(16, 10, 0, 4, 0));
+        assertThat(wine.asBrand(() -> overviewQueries.byDay(month)))
+                .containsOnlyKeys(LocalDate.now(APPLICATION.clock()));
     }
 
     @Test

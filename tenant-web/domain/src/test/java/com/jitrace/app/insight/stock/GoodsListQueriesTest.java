@@ -35,7 +35,9 @@ class GoodsListQueriesTest {
     private final GoodsFilter all = new GoodsFilter("", wine.product(), "", "", GoodsFilter.Stage.CURRENT);
 
     private List<GoodsRow> rows() {
-        return goodsListQueries.list(all, ListQuery.FIRST_PAGE.sortedBy("items", true)).rows();
+        return goodsListQueries
+                .list(all, ListQuery.FIRST_PAGE.sortedBy("items", true))
+                .rows();
     }
 
     @Test
@@ -50,11 +52,14 @@ class GoodsListQueriesTest {
         assertThat(wine.asShop(this::rows))
                 .extracting(GoodsRow::items, GoodsRow::movable)
                 .containsExactly(tuple(18, true), tuple(10, true));
-        assertThat(wine.asBrand(() -> goodsListQueries.items(new GoodsFilter(wine.ref(), "", "", "DE", GoodsFilter.Stage.SOLD))))
+        assertThat(wine.asBrand(() ->
+                        goodsListQueries.items(new GoodsFilter(wine.ref(), "", "", "DE", GoodsFilter.Stage.SOLD))))
                 .isEqualTo(2);
-        assertThat(wine.asBrand(() -> goodsListQueries.items(new GoodsFilter("%", "", "", "", GoodsFilter.Stage.CURRENT))))
+        assertThat(wine.asBrand(
+                        () -> goodsListQueries.items(new GoodsFilter("%", "", "", "", GoodsFilter.Stage.CURRENT))))
                 .isZero();
-        assertThat(wine.asBrand(() -> goodsListQueries.items(new GoodsFilter("酒", "酒", "酒", "酒", GoodsFilter.Stage.CURRENT))))
+        assertThat(wine.asBrand(
+                        () -> goodsListQueries.items(new GoodsFilter("酒", "酒", "酒", "酒", GoodsFilter.Stage.CURRENT))))
                 .isZero();
         assertThatThrownBy(() -> wine.brand().as(Role.CLERK, this::rows)).isInstanceOf(NotAllowed.class);
     }
@@ -67,14 +72,15 @@ class GoodsListQueriesTest {
         Selection both = new Selection.OfRanges(List.of(wine.items(0, 9), wine.items(15, 59)));
 
         assertThat(wine.asBrand(() -> goodsListQueries.chosen(stock))).contains(both);
-        assertThat(wine.asBrand(
-                        () -> goodsListQueries.allBut(all, 95, Set.of(shown.get(1).key()))))
+        assertThat(wine.asBrand(() ->
+                        goodsListQueries.allBut(all, 95, Set.of(shown.get(1).key()))))
                 .contains(both);
         assertThat(wine.asShop(() -> goodsListQueries.chosen(stock))).isEmpty();
 
         wine.ship(wine.items(0, 0));
         assertThat(wine.asBrand(() -> goodsListQueries.chosen(stock))).isEmpty();
-        assertThat(wine.asBrand(() -> goodsListQueries.allBut(all, 95, Set.of()))).isEmpty();
+        assertThat(wine.asBrand(() -> goodsListQueries.allBut(all, 95, Set.of())))
+                .isEmpty();
     }
 
     @Test
@@ -83,7 +89,8 @@ class GoodsListQueriesTest {
                 .the(PackingIntoCases.class)
                 .pack(new PackingIntoCases.Line(wine.items(60, 71), "", 6, true), Optional.of(TestChannel.HAMBURG)));
         APPLICATION.settle();
-        wine.ship(wine.asBrand(() -> goodsListQueries.chosen(Set.of(rows().getLast().key())))
+        wine.ship(wine.asBrand(
+                        () -> goodsListQueries.chosen(Set.of(rows().getLast().key())))
                 .orElseThrow());
 
         assertThat(wine.asShop(() -> APPLICATION
@@ -126,8 +133,9 @@ class GoodsListQueriesTest {
             }
             return true;
         });
-        Function<ListQuery, List<GoodsRow>> read = query -> own.asBrand(() ->
-                goodsListQueries.list(GoodsFilter.of(GoodsFilter.Stage.CURRENT), query).rows());
+        Function<ListQuery, List<GoodsRow>> read = query -> own.asBrand(() -> goodsListQueries
+                .list(GoodsFilter.of(GoodsFilter.Stage.CURRENT), query)
+                .rows());
 
         for (boolean descending : List.of(false, true)) {
             List<GoodsRow> whole = read.apply(ListQuery.FIRST_PAGE.sortedBy("holder", descending));

@@ -35,9 +35,9 @@ class PartlySoldCaseTest {
                 .record(new PackGoods(WINE.items(0, 11), Optional.empty(), Optional.empty(), Optional.empty()))));
         Selection box = new Selection.OfUnit(APPLICATION
                 .the(Databases.class)
-                .read(
+                .readOnly(
                         WINE.brand().id(),
-                        session -> APPLICATION.the(ReadModelQueries.class).state(session, WINE.ref(), 0))
+                        () -> APPLICATION.the(ReadModelQueries.class).state(WINE.ref(), 0))
                 .unit());
         WINE.ship(box);
         WINE.receive(box);
@@ -55,8 +55,8 @@ class PartlySoldCaseTest {
 
     @Test
     void theShopMovesOnlyWhatIsLeft() {
-        Optional<Selection> chosen = WINE.asShop(
-                () -> goodsListQueries.chosen(Set.of(row(GoodsFilter.Stage.CURRENT).key())));
+        Optional<Selection> chosen = WINE.asShop(() ->
+                goodsListQueries.chosen(Set.of(row(GoodsFilter.Stage.CURRENT).key())));
 
         assertThat(chosen)
                 .contains(new Selection.OfRanges(List.of(WINE.items(1, 2), WINE.items(4, 6), WINE.items(8, 11))));
@@ -81,12 +81,15 @@ class PartlySoldCaseTest {
 
         assertThat(WINE.asShop(() -> APPLICATION
                         .the(KnownLots.class)
-                        .among(List.of(sold), APPLICATION.the(GoodsNameQueries.class).products(List.of(WINE.ref())))))
+                        .among(
+                                List.of(sold),
+                                APPLICATION.the(GoodsNameQueries.class).products(List.of(WINE.ref())))))
                 .containsEntry(sold, Set.of(TestChannel.LOT));
     }
 
     private GoodsRow row(GoodsFilter.Stage stage) {
-        return goodsListQueries.list(new GoodsFilter("", WINE.product(), "", "", stage), ListQuery.FIRST_PAGE)
+        return goodsListQueries
+                .list(new GoodsFilter("", WINE.product(), "", "", stage), ListQuery.FIRST_PAGE)
                 .rows()
                 .getFirst();
     }

@@ -22,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hibernate.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,15 +47,16 @@ public class DispatcherTest {
     @Test
     void anEventIsDeliveredOnceAndNotAfterARollback() {
         publish("a", "b", "a");
-        assertThatThrownBy(() -> databases.of(BRAND, session -> {
-                    events.publish(session, new Happened(type, "undone", ""));
+        assertThatThrownBy(() -> databases.inTransaction(BRAND, () -> {
+                    events.publish(new Happened(type, "undone", ""));
                     throw new IllegalStateException("the fact failed");
                 }))
                 .hasMessage("the fact failed");
         deliver("1", event -> Subscriber.Result.DONE);
         deliver("2", event -> Subscriber.Result.DONE);
         assertThat(delivered).containsExactly("a", "b");
-        assertThat(domainEventRepository.after(BRAND, 0, Set.of(type), 1)
+        assertThat(domainEventRepository
+                        .after(BRAND, 0, Set.of(type), 1)
                         .getFirst()
                         .as(Happened.class)
                         .words())
@@ -63,8 +65,8 @@ public class DispatcherTest {
 
     @Test
     void anEventThatCommitsAfterAYoungerOneIsNotSkipped() {
-        databases.of(BRAND, session -> {
-            events.publish(session, new Happened(type, "slow", ""));
+        databases.inTransaction(BRAND, () -> {
+            events.publish(new Happened(type, "slow", ""));
             return CompletableFuture.runAsync(() -> {
                         publish("fast");
                         deliver("1", event -> Subscriber.Result.DONE);
@@ -179,9 +181,9 @@ public class DispatcherTest {
         publish(IntStream.rangeClosed(0, Subscribers.EVENTS_PER_QUERY_MAX)
                 .mapToObj(String::valueOf)
                 .toArray(String[]::new));
-        databases.of(BRAND, session -> {
-            events.publish(session, new Happened(type + ".new", "a", ""));
-            events.publish(session, new Happened(type + ".had", "a", ""));
+        databases.inTransaction(BRAND, () -> {
+            events.publish(new Happened(type + ".new", "a", ""));
+            events.publish(new Happened(type + ".had", "a", ""));
             return true;
         });
         Map<String, Long> cursors = Map.of(type + ".had", domainEventRepository.lastNumber(BRAND));
@@ -189,7 +191,8 @@ public class DispatcherTest {
                 .<Subscriber>map(name -> new Recorder(name, false, delivered, event -> Subscriber.Result.DONE))
                 .toList();
 
-        List<String> due = databases.read(BRAND, session -> Subscribers.withNewEvents(session, cursors, all));
+        List<String> due = databases.readOnly(
+                BRAND, () -> APPLICATION.the(DomainEventRepository.class).withNewEvents(cursors, all));
 
         assertThat(due).containsExactly(type, type + ".new");
     }
@@ -213,8 +216,8 @@ public class DispatcherTest {
     }
 
     private void publish(String... keys) {
-        databases.of(BRAND, session -> {
-            List.of(keys).forEach(key -> events.publish(session, new Happened(type, key, "酒 \"?\" 🍷")));
+        databases.inTransaction(BRAND, () -> {
+            List.of(keys).forEach(key -> events.publish(new Happened(type, key, "酒 \"?\" 🍷")));
             return true;
         });
     }
@@ -227,7 +230,9 @@ public class DispatcherTest {
                         APPLICATION.the(Subscribers.class),
                         new WebNode(node.repeat(32)),
                         APPLICATION.clock(),
-                        APPLICATION.the(WorkRunner.class))
+                        APPLICATION.the(WorkRunner.class),
+                        APPLICATION.the(Session.class),
+                        APPLICATION.the(EventCursorRepository.class))
                 .deliver(new Turn(BRAND, APPLICATION.clock()), new Recorder(type, repeatsSeveral, delivered, handling));
     }
 

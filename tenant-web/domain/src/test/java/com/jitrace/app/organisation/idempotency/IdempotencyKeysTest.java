@@ -133,7 +133,7 @@ class IdempotencyKeysTest {
     }
 
     private IdempotencyKeys anotherNode() {
-        return new IdempotencyKeys(databases, APPLICATION.clock());
+        return new IdempotencyKeys(databases, APPLICATION.clock(), APPLICATION.the(IdempotencyKeyRepository.class));
     }
 
     private static KeyedAttempt begin(IdempotencyKeys node, KeyedRequest request) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -49,10 +50,16 @@ class JobRunTest {
         SignedIn who = new SignedIn("a".repeat(32), "b".repeat(32), "Somebody", "Some brand", Set.of(Role.BRAND_USER));
         Job job = new Job(
                 "c".repeat(32), who, new JobRequest("codes.order", "7F3KQ", CanonicalJson.EMPTY, 10_000), 1_000);
-        return new JobRun(job, who, Path.of("nowhere"), clock, (done, total) -> {
-            written.add(done);
-            return !cancelled;
-        });
+        return new JobRun(
+                TestApplication.running().the(JobRepository.class),
+                job,
+                who,
+                Path.of("nowhere"),
+                clock,
+                (done, total) -> {
+                    written.add(done);
+                    return !cancelled;
+                });
     }
 
     @Test

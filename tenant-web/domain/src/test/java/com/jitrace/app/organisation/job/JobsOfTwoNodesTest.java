@@ -140,7 +140,8 @@ class JobsOfTwoNodesTest {
                 clock,
                 new WebNode(digit.repeat(32)),
                 APPLICATION.the(JobEndings.class),
-                APPLICATION.the(Ids.class));
+                APPLICATION.the(Ids.class),
+                APPLICATION.the(JobRepository.class));
     }
 
     private void order() {

@@ -18,13 +18,16 @@ class CheckingKeysTest {
     @Test
     void aKeyFileOfAnotherInstallationIsFoundOut() {
         Organisation brand = organisations.register(Organisation.Kind.BRAND, "Keys of its own", null, "");
-        databases.of(
-                brand.id(),
-                session -> application.the(Keyring.class).wrapBatchKey(session, brand.id(), "AAAAA", new byte[32]));
+        databases.inTransaction(
+                brand.id(), () -> application.the(Keyring.class).wrapBatchKey(brand.id(), "AAAAA", new byte[32]));
         application.the(CheckingKeys.class).check();
         byte[] other = new byte[KeyEncryptionKey.BYTES];
         new SecureRandom().nextBytes(other);
-        Keyring wrong = new Keyring(new KeyEncryptionKey(other), Clock.systemUTC(), new SecureRandom());
+        Keyring wrong = new Keyring(
+                new KeyEncryptionKey(other),
+                Clock.systemUTC(),
+                new SecureRandom(),
+                application.the(KeyRepository.class));
         assertThatIllegalStateException()
                 .isThrownBy(new CheckingKeys(databases, organisations, wrong)::check)
                 .withMessageContaining("does not open; is JITRACE_KEK_FILE the file it was made with?");

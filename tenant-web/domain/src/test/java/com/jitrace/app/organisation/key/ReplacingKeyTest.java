@@ -91,9 +91,8 @@ class ReplacingKeyTest {
 
             assertThat(previous).doesNotExist();
             assertThat(folder).isDirectoryContaining("glob:**/kek.retired-*");
-            assertThatThrownBy(() -> databases.of(
-                            brand.id(),
-                            session -> APPLICATION.the(Keyring.class).opens(session, brand.id())))
+            assertThatThrownBy(() -> databases.inTransaction(
+                            brand.id(), () -> APPLICATION.the(Keyring.class).opens(brand.id())))
                     .hasMessageContaining("does not open");
             assertThatThrownBy(() -> brand.as(Role.BRAND_ADMIN, signOn::present))
                     .hasMessageContaining("does not open");
@@ -126,8 +125,8 @@ class ReplacingKeyTest {
         assertThat(replacing.organisationsWithKeys())
                 .filteredOn(id -> !before.contains(id))
                 .singleElement()
-                .matches(id -> databases.of(
-                        id, session -> APPLICATION.the(Keyring.class).opens(session, id)));
+                .matches(id -> databases.inTransaction(
+                        id, () -> APPLICATION.the(Keyring.class).opens(id)));
     }
 
     @Test
@@ -158,9 +157,10 @@ class ReplacingKeyTest {
         APPLICATION.clock().move(Duration.ofSeconds(1));
         new ReplacingKey(
                         databases,
-                        new Keyring(key, APPLICATION.clock(), new SecureRandom()),
+                        new Keyring(key, APPLICATION.clock(), new SecureRandom(), APPLICATION.the(KeyRepository.class)),
                         new Sealing(key, new SecureRandom()),
-                        APPLICATION.clock())
+                        APPLICATION.clock(),
+                        APPLICATION.the(KeyQueries.class))
                 .finish(file, () -> List.of(brand.id()));
     }
 

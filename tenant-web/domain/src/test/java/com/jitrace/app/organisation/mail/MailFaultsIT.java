@@ -157,14 +157,15 @@ class MailFaultsIT {
                 APPLICATION.the(MailQueue.class),
                 new MailSettings("https://id.test.example", "trace@test.example", Optional.of(transport)),
                 APPLICATION.the(Sealing.class),
-                APPLICATION.clock());
+                APPLICATION.clock(),
+                APPLICATION.the(QueuedMailRepository.class));
     }
 
     private static void add(int letters) {
         Letter letter = Letter.of(new Recipient(ADDRESS, Language.ENGLISH), "password", "/console/", "someone");
-        APPLICATION.the(Databases.class).control(session -> {
+        APPLICATION.the(Databases.class).inControlTransaction(() -> {
             for (int i = 0; i < letters; i++) {
-                APPLICATION.the(MailQueue.class).add(session, "f".repeat(32), letter);
+                APPLICATION.the(MailQueue.class).add("f".repeat(32), letter);
             }
             return true;
         });

@@ -279,7 +279,8 @@ class MailIT {
                         new MailSettings(
                                 "https://id.test.example", "a@demo.invalid", Optional.of(MailTransport.into(folder))),
                         APPLICATION.the(Sealing.class),
-                        APPLICATION.clock())
+                        APPLICATION.clock(),
+                        APPLICATION.the(QueuedMailRepository.class))
                 .round();
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(read(Files.readString(files.findFirst().orElseThrow())).plain())

@@ -32,7 +32,7 @@ class DatabasesTest {
     void insideATransactionNoOtherOrganisationCanBeOpenedAndWhatWasWrittenIsTakenBack() {
         assertThatThrownBy(() -> databases.of(ONE, session -> {
                     write(session, 7);
-                    return databases.of(OTHER, inner -> happened.add("reached"));
+                    return databases.inTransaction(OTHER, () -> happened.add("reached"));
                 }))
                 .hasMessageContaining("one database per transaction");
         assertThat(happened).isEmpty();
@@ -41,11 +41,14 @@ class DatabasesTest {
 
     @Test
     void norTheControlDatabaseNorTheSameOrganisationAgain() {
-        assertThatThrownBy(() -> databases.of(ONE, session -> databases.control(inner -> happened.add("reached"))))
+        assertThatThrownBy(() -> databases.inTransaction(
+                        ONE, () -> databases.inControlTransaction(() -> happened.add("reached"))))
                 .hasMessageContaining("one database per transaction");
-        assertThatThrownBy(() -> databases.control(session -> databases.of(ONE, inner -> happened.add("reached"))))
+        assertThatThrownBy(() -> databases.inControlTransaction(
+                        () -> databases.inTransaction(ONE, () -> happened.add("reached"))))
                 .hasMessageContaining("one database per transaction");
-        assertThatThrownBy(() -> databases.of(ONE, session -> databases.of(ONE, inner -> happened.add("reached"))))
+        assertThatThrownBy(() ->
+                        databases.inTransaction(ONE, () -> databases.inTransaction(ONE, () -> happened.add("reached"))))
                 .hasMessageContaining("one database per transaction");
         assertThat(happened).isEmpty();
     }
@@ -74,7 +77,7 @@ class DatabasesTest {
             databases.afterCommit(() -> happened.add("committed " + read(ONE)));
             return write(session, 3);
         });
-        assertThatThrownBy(() -> databases.of(ONE, session -> {
+        assertThatThrownBy(() -> databases.inTransaction(ONE, () -> {
                     databases.afterCommit(() -> happened.add("never"));
                     throw new IllegalStateException("changed its mind");
                 }))

@@ -7,7 +7,7 @@ import com.jitrace.app.testing.TestOrganisation;
 import java.sql.PreparedStatement;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.hibernate.Session;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,28 +74,28 @@ class QueryCacheTest {
 
     @Test
     void aCommitOutdatesTheResultsOfOtherNodes() {
-        QueryCache otherNode = new QueryCache(APPLICATION.clock());
-        Function<Session, List<String>> there =
-                session -> otherNode.get(session, query, List.of(), () -> COLOURS.texts(session));
-        assertThat(databases.read(ONE, there)).containsExactly("#111111");
+        QueryCache otherNode = new QueryCache(APPLICATION.clock(), APPLICATION.the(Session.class));
+        Supplier<List<String>> there =
+                () -> otherNode.get(query, List.of(), () -> COLOURS.texts(APPLICATION.the(Session.class)));
+        assertThat(databases.readOnly(ONE, there)).containsExactly("#111111");
 
         commit("UPDATE brand_colour SET colour = '#222222'");
         APPLICATION.clock().move(QueryCache.AGE_MAX);
 
-        assertThat(databases.read(ONE, there)).containsExactly("#222222");
+        assertThat(databases.readOnly(ONE, there)).containsExactly("#222222");
     }
 
     @Test
     void aQueryWithAnUnlistedTableIsReadAgainAfterASecond() {
         QueryCache.Query<List<String>> busy = new QueryCache.Query<>("brand_colour", "outbox");
-        Function<Session, List<String>> colours =
-                session -> cache.get(session, busy, List.of(), () -> COLOURS.texts(session));
-        databases.read(ONE, colours);
+        Supplier<List<String>> colours =
+                () -> cache.get(busy, List.of(), () -> COLOURS.texts(APPLICATION.the(Session.class)));
+        databases.readOnly(ONE, colours);
         pastThisNode("UPDATE brand_colour SET colour = '#444444'");
 
         APPLICATION.clock().move(QueryCache.AGE_MAX);
 
-        assertThat(databases.read(ONE, colours)).containsExactly("#444444");
+        assertThat(databases.readOnly(ONE, colours)).containsExactly("#444444");
     }
 
     @Test
@@ -112,7 +112,7 @@ class QueryCacheTest {
                 changeAsAnotherNode();
                 assertThat(colours(session)).containsExactly("#333333");
             });
-            return assertThat(cache.ifPresent(session, query, List.of())).isEmpty();
+            return assertThat(cache.ifPresent(query, List.of())).isEmpty();
         });
     }
 
@@ -128,7 +128,7 @@ class QueryCacheTest {
     }
 
     private List<String> colours(Session session) {
-        return cache.get(session, query, List.of(), () -> COLOURS.texts(session));
+        return cache.get(query, List.of(), () -> COLOURS.texts(session));
     }
 
     private void commit(String change) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.jitrace.app.organisation.key.CheckingKeys;
+import com.jitrace.app.sync.projection.ProjectionRepository;
 import com.jitrace.app.sync.projection.Projector;
-import com.jitrace.app.sync.projection.ReadModelDigest;
 import com.jitrace.app.testing.SecondServer;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -130,7 +130,7 @@ class SeveralServersIT {
     void aMovedBrandGoesOnWorkingBehindItsWall() {
         move(2);
         String ref = brand.codes(brand.product("After the move"), 3);
-        String followed = databases.of(brand.id(), ReadModelDigest::of);
+        String followed = databases.inTransaction(brand.id(), APPLICATION.the(ProjectionRepository.class)::digest);
         OrganisationId newcomer = APPLICATION.the(Organisations.class).prepare();
 
         assertThat(query(2, "SELECT ref FROM " + database() + ".rm_run")).contains(ref);

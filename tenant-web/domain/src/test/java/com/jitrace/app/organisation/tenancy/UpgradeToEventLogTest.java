@@ -50,8 +50,8 @@ class UpgradeToEventLogTest {
         Databases databases = APPLICATION.the(Databases.class);
         assertThat(databases.of(organisation, Sql.of("SELECT idem_key FROM idempotency")::texts))
                 .containsExactly("answered");
-        databases.of(organisation, session -> {
-            APPLICATION.the(Events.class).publishBlock(session, 77, List.of(new JobEnded("old", "", "", false, "")));
+        databases.inTransaction(organisation, () -> {
+            APPLICATION.the(Events.class).publishBlock(77, List.of(new JobEnded("old", "", "", false, "")));
             return true;
         });
         List<StoredEvent> events = APPLICATION.the(DomainEventRepository.class).after(organisation, 0, Set.of(), 9);

@@ -146,8 +146,8 @@ class SweepingTest {
     }
 
     private long dueAt() {
-        return databases.of(
-                organisation, session -> chore.schedule(organisation).dueAt(session, new Chore.Look(now, false)));
+        return databases.inTransaction(
+                organisation, () -> chore.schedule(organisation).dueAt(new Chore.Look(now, false)));
     }
 
     private List<String> texts(String query) {

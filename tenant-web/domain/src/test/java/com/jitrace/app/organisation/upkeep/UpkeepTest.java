@@ -43,7 +43,7 @@ class UpkeepTest {
 
     private long height() {
         return databases
-                .of(brand.id(), application.the(ReadModelQueries.class)::cursor)
+                .inTransaction(brand.id(), application.the(ReadModelQueries.class)::cursor)
                 .height();
     }
 

@@ -121,7 +121,7 @@ class AssemblingItemsTest {
         LotRepository lotRepository = works.application.the(LotRepository.class);
 
         hold(PartHold.Target.ofLot(
-                works.read(session -> lotRepository.labelled(session, "L-7")).getFirst().id()));
+                works.read(() -> lotRepository.labelled("L-7")).getFirst().id()));
 
         assertThat(ship(0)).containsExactly("capture.blocked-parts");
     }

@@ -164,9 +164,9 @@ class ShownPartQueriesTest {
 
     private static double millis(int index) {
         long begun = System.nanoTime();
-        DATABASES.of(BRAND, session -> {
+        DATABASES.inTransaction(BRAND, () -> {
             for (int i = 0; i < ROUNDS; i++) {
-                new ShownPartQueries(session).in(GEARBOX, "9F3KQ", index, PARTY);
+                APPLICATION.the(ShownPartQueries.class).in(GEARBOX, "9F3KQ", index, PARTY);
             }
             return true;
         });
@@ -180,8 +180,9 @@ class ShownPartQueriesTest {
     private void save(Bill.Line... lines) {
         version++;
         String id = String.format("%032x", version);
-        DATABASES.of(BRAND, session -> {
-            new BillOfMaterialRepository(session)
+        DATABASES.inTransaction(BRAND, () -> {
+            APPLICATION
+                    .the(BillOfMaterialRepository.class)
                     .keep(
                             new BillOfMaterial(id, GEARBOX, version, PARTY, version),
                             new Bill(GEARBOX, version, List.of(lines)));
@@ -190,7 +191,8 @@ class ShownPartQueriesTest {
     }
 
     private static List<ShownPart> inside(int index) {
-        return DATABASES.of(BRAND, session -> new ShownPartQueries(session).in(GEARBOX, "9F3KQ", index, PARTY));
+        return DATABASES.inTransaction(
+                BRAND, () -> APPLICATION.the(ShownPartQueries.class).in(GEARBOX, "9F3KQ", index, PARTY));
     }
 
     private static Condition condition(int index, String name) {

@@ -126,11 +126,11 @@ class OrderingPartsTest {
                 works.clerk(OverridingDecisions.class, it -> it.askForPart(works.ref + "/0", "it fits"));
         works.admin(TwoPersons.class, it -> it.decide(asked.approvalId(), true));
         works.settle();
-        SupplyFigures figures =
-                works.admin(SupplierRatingQueries.class, SupplierRatingQueries::all).getFirst();
+        SupplyFigures figures = works.admin(SupplierRatingQueries.class, SupplierRatingQueries::all)
+                .getFirst();
         assertThat(figures.score()).contains(50);
-        List<SupplierRatingQueries.RefusedPiece> refused =
-                works.admin(SupplierRatingQueries.class, supplierRatingQueries -> supplierRatingQueries.refused(figures.key()));
+        List<SupplierRatingQueries.RefusedPiece> refused = works.admin(
+                SupplierRatingQueries.class, supplierRatingQueries -> supplierRatingQueries.refused(figures.key()));
         assertThat(refused)
                 .extracting(
                         SupplierRatingQueries.RefusedPiece::ref,

@@ -20,6 +20,7 @@ import com.jitrace.app.supply.purchasing.SupplyFigures;
 import com.jitrace.app.supply.purchasing.TakingPartsBack;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.RecallingContents;
+import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestWorks;
 import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
@@ -35,6 +36,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.hibernate.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -278,10 +280,10 @@ class GateLivesIT {
                     .as("seed %d: holder of %d on the chain", SEED, index)
                     .isEqualTo(in.get(index) ? works.makerParty : sentBack.get(index) ? works.supplierParty : "");
         }
-        List<Integer> accepted = works.read(session -> Sql.of(
+        List<Integer> accepted = works.read(() -> Sql.of(
                         "SELECT p.item_index FROM receiving_part p JOIN receiving_scan s ON s.id = p.scan_id JOIN outbox o ON o.id = s.outbox_id"
                                 + " WHERE p.state = 'IN' AND s.decision = 'ACCEPT' AND o.state = 'FINAL' ORDER BY 1")
-                .list(session, row -> row.getInt(1)));
+                .list(TestApplication.running().the(Session.class), row -> row.getInt(1)));
         assertThat(accepted).isEqualTo(in.stream().boxed().toList());
         List<Integer> cameTwice = works.clerk(HoldingParts.class, HoldingParts::inForce).stream()
                 .filter(hold -> hold.reason().equals(StandardWords.CAME_TWICE.stored()))

@@ -20,6 +20,7 @@ import com.jitrace.app.supply.gate.Sampling;
 import com.jitrace.app.supply.part.LabellingCases;
 import com.jitrace.app.supply.purchasing.TakingPartsBack;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestWorks;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -33,6 +34,7 @@ import java.util.stream.IntStream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.hibernate.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -75,7 +77,8 @@ class ScanningPartsTest {
         WORKS.admin(TwoPersons.class, it -> it.decide(asked.approvalId(), true));
         WORKS.settle();
         assertThat(WORKS.holder(0)).isEqualTo(WORKS.makerParty);
-        List<GateScan> history = WORKS.as(Role.AUDITOR, DecidedScanRepository.class, decidedScanRepository -> decidedScanRepository.about(WORKS.ref, 0));
+        List<GateScan> history = WORKS.as(
+                Role.AUDITOR, DecidedScanQueries.class, decidedScanQueries -> decidedScanQueries.about(WORKS.ref, 0));
         assertThat(history).extracting(GateScan::words).contains("a slip of the gauge");
         assertThat(history).flatExtracting(GateScan::measuredValues).contains("thickness 2.61 mm");
     }
@@ -94,7 +97,8 @@ class ScanningPartsTest {
         assertThat(sendBack(part.goods(), "too thick")).isEqualTo(new ClearingGates.Cleared(0, 1));
         assertThat(sendBack(part.goods(), "again")).isEqualTo(new ClearingGates.NotCleared("receiving.not-lying"));
         WORKS.settle();
-        long shipment = WORKS.read(Sql.of("SELECT outbox_id FROM receiving_part WHERE item_index = 10")::number);
+        long shipment = WORKS.read(() -> Sql.of("SELECT outbox_id FROM receiving_part WHERE item_index = 10")
+                .number(TestApplication.running().the(Session.class)));
         Recorded corrected = WORKS.admin(RecordingMovements.class, it -> it.record(new CorrectRecord(shipment, PLACE)));
         assertThat(corrected).as("a correction is no way in").isInstanceOf(Recorded.NotRecorded.class);
         assertThat(WORKS.holder(10)).isEmpty();
@@ -127,7 +131,8 @@ class ScanningPartsTest {
         assertThat(List.of(works.scan(gate, label), works.scan(gate, label)))
                 .containsExactly("ACCEPT", "REJECT [ALREADY_RECEIVED]");
         works.settle();
-        List<GateScan> history = works.as(Role.AUDITOR, DecidedScanRepository.class, decidedScanRepository -> decidedScanRepository.about(works.ref, 0));
+        List<GateScan> history = works.as(
+                Role.AUDITOR, DecidedScanQueries.class, decidedScanQueries -> decidedScanQueries.about(works.ref, 0));
         assertThat(history).extracting(GateScan::decision).containsExactly(Decision.ACCEPT);
     }
 
@@ -191,9 +196,12 @@ class ScanningPartsTest {
     }
 
     private static Map<String, PartState> errands(String gate) {
-        return WORKS.clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.errands(gate)).orElseThrow().stream()
-                .collect(Collectors.toMap(
-                        WaitingPartQueries.WaitingPart::label, WaitingPartQueries.WaitingPart::state));
+        return WORKS
+                .clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.errands(gate))
+                .orElseThrow()
+                .stream()
+                .collect(
+                        Collectors.toMap(WaitingPartQueries.WaitingPart::label, WaitingPartQueries.WaitingPart::state));
     }
 
     @Test
@@ -241,7 +249,8 @@ class ScanningPartsTest {
         String gate = deliver(60, 61, Sampling.NOTHING);
         for (int index : List.of(60, 61)) {
             WORKS.scan(gate, WORKS.code(index));
-            String accepted = WORKS.clerk(DecidedScanRepository.class, decidedScanRepository -> decidedScanRepository.about(WORKS.ref, index))
+            String accepted = WORKS.clerk(
+                            DecidedScanQueries.class, decidedScanQueries -> decidedScanQueries.about(WORKS.ref, index))
                     .getFirst()
                     .id();
             WORKS.clerk(Quarantining.class, it -> it.putAside(accepted, "fell down"));
@@ -253,7 +262,8 @@ class ScanningPartsTest {
         WORKS.admin(
                 HoldingParts.class,
                 it -> it.lift(it.everOn("", WORKS.ref, 60).getFirst().id(), "unharmed"));
-        List<WaitingPartQueries.WaitingPart> left = WORKS.clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.page(1));
+        List<WaitingPartQueries.WaitingPart> left =
+                WORKS.clerk(WaitingPartQueries.class, waitingPartQueries -> waitingPartQueries.page(1));
         assertThat(left)
                 .extracting(WaitingPartQueries.WaitingPart::label)
                 .doesNotContain(WORKS.code(60), WORKS.code(61));
@@ -271,11 +281,13 @@ class ScanningPartsTest {
         String migration = Files.readString(
                 Path.of("../../sql/src/main/resources/db/organisation/V24__gate_decisions_orders_claims.sql"));
         int start = migration.indexOf("INSERT INTO receiving_part");
-        List<String> states = WORKS.read(session -> {
-            Sql.of("DELETE FROM receiving_part").execute(session);
-            Sql.of(migration.substring(start, migration.indexOf(';', start))).execute(session);
+        List<String> states = WORKS.read(() -> {
+            Sql.of("DELETE FROM receiving_part")
+                    .execute(TestApplication.running().the(Session.class));
+            Sql.of(migration.substring(start, migration.indexOf(';', start)))
+                    .execute(TestApplication.running().the(Session.class));
             return Sql.of("SELECT state FROM receiving_part WHERE item_index IN (70, 71) ORDER BY item_index")
-                    .texts(session);
+                    .texts(TestApplication.running().the(Session.class));
         });
         assertThat(states).containsExactly("ASIDE", "IN");
         assertThat(WORKS.scan(gate, WORKS.code(70))).isEqualTo(TOO_THICK);

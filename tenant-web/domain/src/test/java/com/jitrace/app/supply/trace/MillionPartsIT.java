@@ -2,10 +2,12 @@ package com.jitrace.app.supply.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.projection.OwnedByOne;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
@@ -49,8 +51,14 @@ class MillionPartsIT {
     @BeforeAll
     static void start() {
         OwnedByOne references = new OwnedByOne(DATABASES, MAKER);
-        spread = new WhereUsed(DATABASES, references, model);
-        kinship = new AssemblyLinks(DATABASES, references);
+        spread = new WhereUsed(
+                DATABASES,
+                references,
+                model,
+                APPLICATION.the(MaterialRepository.class),
+                APPLICATION.the(PartQueries.class));
+        kinship = new AssemblyLinks(
+                DATABASES, references, APPLICATION.the(MaterialRepository.class), APPLICATION.the(PartQueries.class));
         DATABASES.of(MAKER, session -> fill(session));
         // updates the table statistics, which the server would do only some seconds after so many new rows
         DATABASES.of(MAKER, session -> {
@@ -190,11 +198,10 @@ class MillionPartsIT {
 
     private static void walk(List<Origin.Stretch> from, Walk.Neighbours neighbours, int nodes) {
         Walk walk = Walk.from(from, neighbours, Trace.NODES_MAX);
-        DATABASES.of(MAKER, session -> {
+        DATABASES.inTransaction(MAKER, () -> {
             for (Walk.Step step : walk.steps()) {
                 Origin.Stretch items = ((Walk.Near) step.found()).items();
-                assertThat(model.state(session, items.ref(), items.span().first())
-                                .status())
+                assertThat(model.state(items.ref(), items.span().first()).status())
                         .isNotEmpty();
             }
             return true;

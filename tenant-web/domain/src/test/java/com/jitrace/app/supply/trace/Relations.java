@@ -1,11 +1,13 @@
 package com.jitrace.app.supply.trace;
 
+import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.CountedStock;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.testing.TestApplication;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,7 +21,11 @@ public final class Relations {
 
     public Relations(Databases databases, BatchOwnerRepository batchOwnerRepository) {
         this.databases = databases;
-        this.kinship = new AssemblyLinks(databases, batchOwnerRepository);
+        this.kinship = new AssemblyLinks(
+                databases,
+                batchOwnerRepository,
+                TestApplication.running().the(MaterialRepository.class),
+                TestApplication.running().the(PartQueries.class));
     }
 
     /** The parts directly inside an item. */
@@ -43,10 +49,11 @@ public final class Relations {
 
     /** The holders of a lot's pieces. */
     public Set<String> holders(OrganisationId organisation, String lot) {
-        return databases.of(organisation, session -> {
+        return databases.inTransaction(organisation, () -> {
             Set<String> holders = new TreeSet<>();
-            new PartQueries(session)
-                    .stockOf(lot, FOUND_MAX).stream().map(CountedStock::holder).forEach(holders::add);
+            TestApplication.running().the(PartQueries.class).stockOf(lot, FOUND_MAX).stream()
+                    .map(CountedStock::holder)
+                    .forEach(holders::add);
             return holders;
         });
     }

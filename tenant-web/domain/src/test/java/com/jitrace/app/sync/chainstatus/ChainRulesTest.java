@@ -18,9 +18,9 @@ class ChainRulesTest {
         List<ChainRules> starts = TestApplication.running().the(Databases.class).control(control -> {
             Sql.of("UPDATE first_rules SET version = 1").execute(control);
             return List.of(
-                    ChainRules.stored(control, NETWORK),
-                    ChainRules.stored(control, Map.of()),
-                    ChainRules.stored(control, NETWORK));
+                    TestApplication.running().the(FirstRulesRepository.class).stored(NETWORK),
+                    TestApplication.running().the(FirstRulesRepository.class).stored(Map.of()),
+                    TestApplication.running().the(FirstRulesRepository.class).stored(NETWORK));
         });
 
         assertThat(starts).containsExactly(ChainRules.FIRST, ChainRules.NEWEST, ChainRules.NEWEST);

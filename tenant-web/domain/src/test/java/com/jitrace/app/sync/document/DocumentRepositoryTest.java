@@ -28,19 +28,19 @@ class DocumentRepositoryTest {
 
         List<Optional<CanonicalJson>> seen = new ArrayList<>();
 
-        String hash = databases.of(brand, session -> {
+        String hash = databases.inTransaction(brand, () -> {
             // this read fixes what the transaction sees
-            seen.add(documentRepository.document(session, Hash.over(document.canonical()).hex()));
+            seen.add(documentRepository.document(Hash.over(document.canonical()).hex()));
             CompletableFuture.supplyAsync(
-                            () -> databases.of(brand, other -> documentRepository.storeDocument(other, document)),
+                            () -> databases.inTransaction(brand, () -> documentRepository.storeDocument(document)),
                             work -> Thread.ofPlatform().start(work))
                     .join();
-            return documentRepository.storeDocument(session, document);
+            return documentRepository.storeDocument(document);
         });
 
         // with MariaDB's snapshot isolation the transaction is repeated, and then finds the document
         assertThat(seen.getFirst()).isEmpty();
-        Optional<CanonicalJson> stored = databases.of(brand, session -> documentRepository.document(session, hash));
+        Optional<CanonicalJson> stored = databases.inTransaction(brand, () -> documentRepository.document(hash));
         assertThat(stored).contains(document);
     }
 }

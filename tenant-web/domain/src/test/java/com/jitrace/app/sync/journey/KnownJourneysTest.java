@@ -60,17 +60,17 @@ class KnownJourneysTest {
                 new ArrayList<>(IntStream.range(FIRST, FIRST + ITEMS).boxed().toList());
         Collections.shuffle(indices, random);
         OrganisationId brand = channel.brand().id();
-        application.the(Databases.class).read(brand, session -> {
+        application.the(Databases.class).readOnly(brand, () -> {
             for (int index : indices) {
                 KnownJourneys.ItemAtCursor cached =
-                        application.the(KnownJourneys.class).of(session, brand, new ItemName(ref, index), 0);
+                        application.the(KnownJourneys.class).of(brand, new ItemName(ref, index), 0);
                 assertThat(cached.current().state())
                         .as("item %d", index)
-                        .isEqualTo(readModelQueries.stateAtCursor(session, ref, index).state());
+                        .isEqualTo(readModelQueries.stateAtCursor(ref, index).state());
                 assertThat(cached.steps())
                         .as("item %d", index)
                         .map(ItemEvent::id)
-                        .isEqualTo(readModelQueries.journey(session, ref, index).stream()
+                        .isEqualTo(readModelQueries.journey(ref, index).stream()
                                 .map(ItemEvent::id)
                                 .toList());
             }

@@ -112,9 +112,10 @@ class OutboxOfTwoNodesTest {
     }
 
     private void decide(String auth) {
-        DATABASES.of(ORGANISATION, session -> {
-            keyring.partyKey(session, ORGANISATION, PARTY, ORGANISATION);
-            new OutboxRow(PARTY, "revoke", List.of(new Revoke(auth)), "d".repeat(32), clock.millis()).insert(session);
+        DATABASES.inTransaction(ORGANISATION, () -> {
+            keyring.partyKey(ORGANISATION, PARTY, ORGANISATION);
+            new OutboxRow(PARTY, "revoke", List.of(new Revoke(auth)), "d".repeat(32), clock.millis())
+                    .insert(APPLICATION.the(OutboxRepository.class));
             return true;
         });
     }
@@ -138,10 +139,10 @@ class OutboxOfTwoNodesTest {
     }
 
     private boolean maySign(SendLease turn) {
-        return DATABASES.of(ORGANISATION, turn::stillOurs);
+        return DATABASES.inTransaction(ORGANISATION, turn::stillOurs);
     }
 
     private SendLease turn(String digit) {
-        return new SendLease(DATABASES, new WebNode(digit.repeat(32)), clock);
+        return new SendLease(APPLICATION.the(OutboxRepository.class), DATABASES, new WebNode(digit.repeat(32)), clock);
     }
 }

@@ -58,7 +58,8 @@ class OutboxSenderTest {
                 application.the(SubmittingBatches.class),
                 application.the(BatchDeliveries.class),
                 application.the(WebNode.class),
-                application.clock());
+                application.clock(),
+                application.the(OutboxRepository.class));
         fresh.round(brand.id());
         application.clock().move(Duration.ofSeconds(3));
         assertThat(fresh.lagMillis()).isEqualTo(3_000);
@@ -157,7 +158,8 @@ class OutboxSenderTest {
         roundWith(batch -> {
             Thread.ofPlatform()
                     .start(() -> databases.of(brand.id(), session -> {
-                        new OutboxRepository(session)
+                        application
+                                .the(OutboxRepository.class)
                                 .madeFinal(
                                         List.of(Objects.requireNonNull(
                                                 newest(session).batchId())),

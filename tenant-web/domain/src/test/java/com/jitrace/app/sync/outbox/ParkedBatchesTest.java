@@ -13,6 +13,8 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.app.sync.readmodel.ItemQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.testing.DatabaseOutage;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -98,7 +100,8 @@ class ParkedBatchesTest {
 
     @Test
     void aDeliveryThatHangsIsLeftRunningAndNotRepeated() {
-        ParkedBatches parked = new ParkedBatches();
+        ParkedBatches parked =
+                new ParkedBatches(APPLICATION.the(ItemQueries.class), APPLICATION.the(UnitRepository.class));
         ParkedBatches.Destination destination =
                 new ParkedBatches.Destination(wine.brand().id(), Set.of(ID));
         OutboxRepository.Head batch = new OutboxRepository.Head(7, ID, "batch", false, 0, false, 0);
@@ -106,7 +109,7 @@ class ParkedBatchesTest {
         List<Runnable> hanging = new ArrayList<>();
 
         assertThat(parked.deliver(destination, delivery, hanging::add)).isFalse();
-        parked.park(batch, new Footprint());
+        parked.park(batch, new Footprint(APPLICATION.the(ItemQueries.class), APPLICATION.the(UnitRepository.class)));
         parked.retry(hanging::add);
         assertThat(parked.count()).isOne();
 
@@ -122,7 +125,10 @@ class ParkedBatchesTest {
     }
 
     private Footprint footprint(Statement statement) {
-        return databases.read(wine.brand().id(), session -> Footprint.of(session, List.of(statement)));
+        return databases.readOnly(
+                wine.brand().id(),
+                () -> Footprint.of(
+                        APPLICATION.the(ItemQueries.class), APPLICATION.the(UnitRepository.class), List.of(statement)));
     }
 
     private String stateAtShop(long row) {

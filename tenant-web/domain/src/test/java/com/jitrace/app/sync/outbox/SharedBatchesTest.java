@@ -117,9 +117,7 @@ class SharedBatchesTest {
 
     private int pending(String ref, int item) {
         List<BatchItems> asked = List.of(new BatchItems(ref, Ranges.of(item, item)));
-        return databases
-                .read(shop, session -> outbox.onTheirWay(session, asked, 10))
-                .size();
+        return databases.readOnly(shop, () -> outbox.onTheirWay(asked, 10)).size();
     }
 
     private long sell(int item) {
@@ -128,7 +126,7 @@ class SharedBatchesTest {
 
     private Details details() {
         String auth = databases
-                .of(shop, application.the(ReadModelQueries.class)::authorisations)
+                .inTransaction(shop, application.the(ReadModelQueries.class)::authorisations)
                 .getFirst()
                 .id();
         return Details.none().withAuth(auth).withPlace(Place.of("DE-HH"));
@@ -141,28 +139,26 @@ class SharedBatchesTest {
     /** Past the use case, which would not let a wrong sale reach the chain. */
     private long decide(Statement statement) {
         String party = channel.shop().party(channel.brand());
-        return databases.of(shop, session -> {
+        return databases.inTransaction(shop, () -> {
             OutboxRow row = new OutboxRow(
                     party,
                     statement.type(),
                     List.of(statement),
                     "",
                     application.clock().millis());
-            return row.insert(session);
+            return row.insert(application.the(OutboxRepository.class));
         });
     }
 
     private Outbox.Certified certified(long decision) {
-        return databases
-                .of(shop, session -> outbox.certified(session, decision))
-                .orElseThrow();
+        return databases.inTransaction(shop, () -> outbox.certified(decision)).orElseThrow();
     }
 
     private List<Integer> sold() {
         return databases
-                .of(
+                .inTransaction(
                         channel.brand().id(),
-                        session -> application.the(ReadModelQueries.class).runs(session, channel.ref()))
+                        () -> application.the(ReadModelQueries.class).runs(channel.ref()))
                 .stream()
                 .filter(run -> run.state().status().equals(ItemState.SOLD))
                 .map(Run::first)

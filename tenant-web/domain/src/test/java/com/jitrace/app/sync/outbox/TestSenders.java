@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.WebNode;
@@ -18,15 +19,32 @@ final class TestSenders {
         TestApplication application = TestApplication.running();
         Databases databases = application.the(Databases.class);
         SigningBatches signing = new SigningBatches(
-                application.the(Keyring.class), chain, clock, new SecureRandom(), application.the(HeldDecisions.class));
+                application.the(Keyring.class),
+                chain,
+                clock,
+                new SecureRandom(),
+                application.the(HeldDecisions.class),
+                TestApplication.running().the(KeyRepository.class),
+                TestApplication.running().the(OutboxRepository.class));
         SettlingBatches settling = new SettlingBatches(
-                databases, signing, application.the(Events.class), application.the(ReadModelQueries.class), clock);
+                databases,
+                signing,
+                application.the(Events.class),
+                application.the(ReadModelQueries.class),
+                clock,
+                TestApplication.running().the(OutboxRepository.class));
         return new OutboxSender(
                 databases,
                 signing,
-                new SubmittingBatches(databases, chain, application.the(BatchDeliveries.class), settling),
+                new SubmittingBatches(
+                        databases,
+                        chain,
+                        application.the(BatchDeliveries.class),
+                        settling,
+                        TestApplication.running().the(OutboxRepository.class)),
                 application.the(BatchDeliveries.class),
                 node,
-                clock);
+                clock,
+                TestApplication.running().the(OutboxRepository.class));
     }
 }

@@ -66,9 +66,9 @@ class BrokenDatabaseTest {
     }
 
     private long height(OrganisationId organisation) {
-        return databases.of(
+        return databases.inTransaction(
                 organisation,
-                session -> application.the(ReadModelQueries.class).cursor(session).height());
+                () -> application.the(ReadModelQueries.class).cursor().height());
     }
 
     /** Keeps the lines that name an organisation. */

@@ -78,8 +78,11 @@ class CatenaVehiclesIT {
         read();
         ReadModelQueries readModelQueries = APPLICATION.the(ReadModelQueries.class);
         build();
-        chain.forEach(block -> DATABASES.of(ORGANISATION, session -> {
-            new BlockWriter(readModelQueries, session, SLICE, BlockPart.whole(block)).write();
+        chain.forEach(block -> DATABASES.inTransaction(ORGANISATION, () -> {
+            APPLICATION
+                    .the(BlockWriter.Factory.class)
+                    .create(readModelQueries, SLICE, BlockPart.whole(block))
+                    .write();
             return true;
         }));
         Relations relations = new Relations(DATABASES, new OwnedByOne(DATABASES, ORGANISATION));

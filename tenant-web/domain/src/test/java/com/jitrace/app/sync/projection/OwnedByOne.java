@@ -2,14 +2,16 @@ package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.testing.TestApplication;
 import java.util.Optional;
+import org.hibernate.Session;
 
 /** Every batch belongs to this organisation. */
 public final class OwnedByOne extends BatchOwnerRepository {
     private final OrganisationId organisation;
 
     public OwnedByOne(Databases databases, OrganisationId organisation) {
-        super(databases);
+        super(databases, TestApplication.running().the(Session.class));
         this.organisation = organisation;
     }
 

@@ -7,9 +7,9 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.CountedStock;
-import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.routing.BlockPart;
@@ -185,11 +185,13 @@ class PartsProjectionTest {
         block(MAKER, new Ship(items(CARS, "1"), GARAGE, NOTHING));
         for (Visibility slice : List.of(OF_THE_MAKER, OF_THE_SUPPLIER, OF_THE_GARAGE)) {
             again(slice);
-            String digest = DATABASES.of(ORGANISATION, ReadModelDigest::of);
+            String digest = DATABASES.inTransaction(ORGANISATION, APPLICATION.the(ProjectionRepository.class)::digest);
             TestReadModels.empty(ORGANISATION);
-            assertThat(DATABASES.of(ORGANISATION, ReadModelDigest::of)).isNotEqualTo(digest);
+            assertThat(DATABASES.inTransaction(ORGANISATION, APPLICATION.the(ProjectionRepository.class)::digest))
+                    .isNotEqualTo(digest);
             project(slice);
-            assertThat(DATABASES.of(ORGANISATION, ReadModelDigest::of)).isEqualTo(digest);
+            assertThat(DATABASES.inTransaction(ORGANISATION, APPLICATION.the(ProjectionRepository.class)::digest))
+                    .isEqualTo(digest);
         }
     }
 
@@ -230,58 +232,57 @@ class PartsProjectionTest {
 
     private void project(Visibility slice) {
         chain.forEach(block -> DATABASES.of(ORGANISATION, session -> {
-            new BlockWriter(model, session, slice, BlockPart.whole(block)).write();
+            APPLICATION
+                    .the(BlockWriter.Factory.class)
+                    .create(model, slice, BlockPart.whole(block))
+                    .write();
             mostRows = Math.max(mostRows, session.getStatistics().getEntityCount());
             return true;
         }));
     }
 
     private static ItemState state(String ref, int item) {
-        return DATABASES.of(ORGANISATION, session -> model.state(session, ref, item));
+        return DATABASES.inTransaction(ORGANISATION, () -> model.state(ref, item));
     }
 
     private static List<String> runs(String ref) {
-        return DATABASES.of(
+        return DATABASES.inTransaction(
                 ORGANISATION,
-                session -> model.runs(session, ref).stream()
+                () -> model.runs(ref).stream()
                         .map(run -> run.first() + "-" + run.last() + " "
                                 + run.state().status())
                         .toList());
     }
 
     private static List<String> inCar(int index) {
-        return DATABASES.of(
+        return DATABASES.inTransaction(
                 ORGANISATION,
-                session -> new PartQueries(session)
-                        .partsOf(CARS, index, 100).stream()
-                                .map(use -> use.ref() + " " + use.parts().first() + "-"
-                                        + use.parts().last() + (use.inside() ? "" : " out"))
-                                .toList());
+                () -> APPLICATION.the(PartQueries.class).partsOf(CARS, index, 100).stream()
+                        .map(use -> use.ref() + " " + use.parts().first() + "-"
+                                + use.parts().last() + (use.inside() ? "" : " out"))
+                        .toList());
     }
 
     private static List<String> uses(int part) {
-        return DATABASES.of(
+        return DATABASES.inTransaction(
                 ORGANISATION,
-                session -> new PartQueries(session)
-                        .usesOf(PARTS, new Run.Span(part, part), 100).stream()
-                                .sorted((one, other) ->
-                                        Long.compare(one.in().leaf(), other.in().leaf()))
-                                .map(use -> use.parentRef() + "/" + use.parentIndex() + (use.inside() ? "" : " out"))
-                                .toList());
+                () -> APPLICATION.the(PartQueries.class).usesOf(PARTS, new Run.Span(part, part), 100).stream()
+                        .sorted((one, other) ->
+                                Long.compare(one.in().leaf(), other.in().leaf()))
+                        .map(use -> use.parentRef() + "/" + use.parentIndex() + (use.inside() ? "" : " out"))
+                        .toList());
     }
 
     private static Map<String, Long> balances() {
-        return DATABASES.of(
+        return DATABASES.inTransaction(
                 ORGANISATION,
-                session -> new PartQueries(session)
-                        .stockOf(LOT, 100).stream().collect(Collectors.toMap(CountedStock::holder, CountedStock::qty)));
+                () -> APPLICATION.the(PartQueries.class).stockOf(LOT, 100).stream()
+                        .collect(Collectors.toMap(CountedStock::holder, CountedStock::qty)));
     }
 
     private static List<String> acts(String ref, int item) {
-        return DATABASES.of(
+        return DATABASES.inTransaction(
                 ORGANISATION,
-                session -> model.journey(session, ref, item).stream()
-                        .map(ItemEvent::act)
-                        .toList());
+                () -> model.journey(ref, item).stream().map(ItemEvent::act).toList());
     }
 }

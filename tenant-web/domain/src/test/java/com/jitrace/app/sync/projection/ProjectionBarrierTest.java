@@ -70,7 +70,11 @@ class ProjectionBarrierTest {
         long head = application.the(ChainGateway.class).head().height();
         barrier.routed(head - 1, Map.of());
         AwaitingProjection second = new AwaitingProjection(
-                barrier, new SlowNode(head - 1, head).gateway(), () -> false, application.the(Databases.class));
+                barrier,
+                new SlowNode(head - 1, head).gateway(),
+                () -> false,
+                application.the(Databases.class),
+                TestApplication.running().the(BatchOwnerRepository.class));
 
         assertThat(second.finalHeight()).isEqualTo(head);
         assertThat(application

@@ -118,11 +118,13 @@ class ProjectionTest {
         block(SHOP, correction(wrong, 4, 6));
         block(BRAND, new Recall(some(2, 7), Optional.of("glass"), Optional.empty()));
         project(OF_THE_BRAND);
-        String digest = DATABASES.of(ORGANISATION, ReadModelDigest::of);
+        String digest = DATABASES.inTransaction(ORGANISATION, APPLICATION.the(ProjectionRepository.class)::digest);
         TestReadModels.empty(ORGANISATION);
-        assertThat(DATABASES.of(ORGANISATION, ReadModelDigest::of)).isNotEqualTo(digest);
+        assertThat(DATABASES.inTransaction(ORGANISATION, APPLICATION.the(ProjectionRepository.class)::digest))
+                .isNotEqualTo(digest);
         project(OF_THE_BRAND);
-        assertThat(DATABASES.of(ORGANISATION, ReadModelDigest::of)).isEqualTo(digest);
+        assertThat(DATABASES.inTransaction(ORGANISATION, APPLICATION.the(ProjectionRepository.class)::digest))
+                .isEqualTo(digest);
     }
 
     @Test
@@ -188,7 +190,7 @@ class ProjectionTest {
             assertThat(acts(item)).containsExactly("ship", "receive");
         }
         assertThat(state(10)).isEqualTo(ItemState.UNTOLD);
-        List<Run> runs = DATABASES.of(ORGANISATION, session -> model.runs(session, REF));
+        List<Run> runs = DATABASES.inTransaction(ORGANISATION, () -> model.runs(REF));
         assertThat(runs.stream().filter(run -> run.state().custodian().equals(SHOP)))
                 .as("one row for ten items that travel together")
                 .singleElement()
@@ -226,31 +228,31 @@ class ProjectionTest {
     }
 
     private static void write(Visibility slice, CertifiedBlock block) {
-        DATABASES.of(ORGANISATION, session -> {
-            new BlockWriter(model, session, slice, BlockPart.whole(block)).write();
+        DATABASES.inTransaction(ORGANISATION, () -> {
+            APPLICATION
+                    .the(BlockWriter.Factory.class)
+                    .create(model, slice, BlockPart.whole(block))
+                    .write();
             return true;
         });
     }
 
     private static ItemState state(int item) {
-        return DATABASES.of(ORGANISATION, session -> model.state(session, REF, item));
+        return DATABASES.inTransaction(ORGANISATION, () -> model.state(REF, item));
     }
 
     private static List<String> acts(int item) {
-        return DATABASES.of(
+        return DATABASES.inTransaction(
                 ORGANISATION,
-                session -> model.journey(session, REF, item).stream()
-                        .map(ItemEvent::act)
-                        .toList());
+                () -> model.journey(REF, item).stream().map(ItemEvent::act).toList());
     }
 
     private static boolean recalled(int item) {
-        return DATABASES.of(
-                ORGANISATION,
-                session -> !model.recalls(session, PRODUCT, REF, item).isEmpty());
+        return DATABASES.inTransaction(
+                ORGANISATION, () -> !model.recalls(PRODUCT, REF, item).isEmpty());
     }
 
     private static long height() {
-        return DATABASES.of(ORGANISATION, session -> model.cursor(session).height());
+        return DATABASES.inTransaction(ORGANISATION, () -> model.cursor().height());
     }
 }

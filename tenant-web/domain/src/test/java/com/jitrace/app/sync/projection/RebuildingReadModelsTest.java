@@ -24,7 +24,7 @@ class RebuildingReadModelsTest {
 
     @Test
     void aRequestedRebuildWaitsForOlderNodesAndNoQueryMeetsAHalfBuiltModel() {
-        String digest = databases.of(brand, ReadModelDigest::of);
+        String digest = databases.inTransaction(brand, application.the(ProjectionRepository.class)::digest);
         databases.of(brand, session -> {
             Sql.of("DELETE FROM rm_lot").execute(session);
             Sql.of("INSERT INTO read_model_rebuild VALUES (99)").execute(session);
@@ -46,7 +46,8 @@ class RebuildingReadModelsTest {
         upkeep.join();
 
         assertThat(runsSeen).containsExactly(2L);
-        assertThat(databases.<String>of(brand, ReadModelDigest::of)).isEqualTo(digest);
+        assertThat(databases.<String>inTransaction(brand, application.the(ProjectionRepository.class)::digest))
+                .isEqualTo(digest);
         assertThat(rowsOf("read_model_rebuild")).isZero();
         channel.ship(channel.items(0, 1));
         assertThat(rowsOf("rm_run")).isEqualTo(3);

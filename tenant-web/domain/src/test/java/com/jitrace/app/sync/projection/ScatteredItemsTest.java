@@ -11,7 +11,8 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunQueries;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunTableRepository;
 import com.jitrace.app.sync.routing.BlockPart;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.BatchItems;
@@ -72,7 +73,7 @@ class ScatteredItemsTest {
             assertThat(run.count()).isEqualTo(1);
             assertThat(run.state().status()).isEqualTo(run.first() % 2 == 0 ? ItemState.SOLD : ItemState.RELEASED);
         }
-        List<ItemEvent> journey = DATABASES.of(ORGANISATION, session -> MODEL.journey(session, REF, 2 * SOLD - 2));
+        List<ItemEvent> journey = DATABASES.inTransaction(ORGANISATION, () -> MODEL.journey(REF, 2 * SOLD - 2));
         assertThat(journey).extracting(ItemEvent::act).containsExactly("release", "sell");
     }
 
@@ -92,7 +93,7 @@ class ScatteredItemsTest {
 
         assertThat(ofMany).isLessThanOrEqualTo(ofTwo);
         for (String ref : refs) {
-            List<Run> runs = DATABASES.of(ORGANISATION, session -> MODEL.runs(session, ref));
+            List<Run> runs = DATABASES.inTransaction(ORGANISATION, () -> MODEL.runs(ref));
             assertThat(runs).extracting(Run::count).containsExactly(50, 2, 48);
         }
     }
@@ -122,8 +123,11 @@ class ScatteredItemsTest {
                 holders[i] = who;
                 spans.add(new Run.Span(i, i));
             }
-            DATABASES.of(ORGANISATION, session -> {
-                RunBuffer runs = new RunBuffer(session, RunQueries.READ_MODEL);
+            DATABASES.inTransaction(ORGANISATION, () -> {
+                RunBuffer runs = new RunBuffer(
+                        APPLICATION.the(ReadModelQueries.class),
+                        APPLICATION.the(RunTableRepository.class),
+                        RunTable.READ_MODEL);
                 runs.preload(REF, spans);
                 spans.forEach(span -> runs.change(REF, span, state -> state.withCustodian(who)));
                 runs.flush();
@@ -144,15 +148,21 @@ class ScatteredItemsTest {
                 .toList();
         for (List<Run.Span> held : List.of(asked, List.of(new Run.Span(0, 2_000)))) {
             empty();
-            DATABASES.of(ORGANISATION, session -> {
-                RunBuffer written = new RunBuffer(session, RunQueries.READ_MODEL);
+            DATABASES.inTransaction(ORGANISATION, () -> {
+                RunBuffer written = new RunBuffer(
+                        APPLICATION.the(ReadModelQueries.class),
+                        APPLICATION.the(RunTableRepository.class),
+                        RunTable.READ_MODEL);
                 held.forEach(span -> written.change(
                         "0THER",
                         new Run.Span(Math.max(0, span.first() - 5), span.last()),
                         state -> state.withCustodian(BRAND)));
                 written.flush();
 
-                RunBuffer read = new RunBuffer(session, RunQueries.READ_MODEL);
+                RunBuffer read = new RunBuffer(
+                        APPLICATION.the(ReadModelQueries.class),
+                        APPLICATION.the(RunTableRepository.class),
+                        RunTable.READ_MODEL);
                 read.preload("0THER", asked);
                 return assertThat(asked)
                         .flatMap(span -> read.within("0THER", span))
@@ -174,7 +184,7 @@ class ScatteredItemsTest {
     }
 
     private static List<Run> runs() {
-        return DATABASES.of(ORGANISATION, session -> MODEL.runs(session, REF));
+        return DATABASES.inTransaction(ORGANISATION, () -> MODEL.runs(REF));
     }
 
     private long statementsOfTheSale(Visibility slice) {
@@ -199,9 +209,12 @@ class ScatteredItemsTest {
         CertifiedBlock block = new CertifiedBlock(height, 1_000 * height, leaves, bytes, "");
         leaves += bytes.size();
         return APPLICATION
-                .count(() -> DATABASES.of(
+                .count(() -> DATABASES.inTransaction(
                         ORGANISATION,
-                        session -> new BlockWriter(MODEL, session, slice, BlockPart.whole(block)).write()))
+                        () -> APPLICATION
+                                .the(BlockWriter.Factory.class)
+                                .create(MODEL, slice, BlockPart.whole(block))
+                                .write()))
                 .statements();
     }
 }

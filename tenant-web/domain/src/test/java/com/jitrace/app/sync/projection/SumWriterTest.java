@@ -6,6 +6,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.testing.TestApplication;
@@ -25,10 +26,13 @@ class SumWriterTest {
     private static final ItemState SENT = IN_STOCK.withAddressee(SHOP);
 
     private static void onDay(int day, int items, ItemState from, ItemState to) {
-        APPLICATION.the(Databases.class).of(ORGANISATION, session -> {
-            SumWriter sums = new SumWriter();
+        APPLICATION.the(Databases.class).inTransaction(ORGANISATION, () -> {
+            SumWriter sums = new SumWriter(
+                    APPLICATION.the(ProjectionRepository.class),
+                    APPLICATION.the(ShipmentRepository.Factory.class),
+                    APPLICATION.the(BatchQueries.class));
             sums.changed("7F3KQ", new Run(0, items - 1, from), to, day * DAY_MILLIS);
-            sums.write(session, day * DAY_MILLIS);
+            sums.write(day * DAY_MILLIS);
             return true;
         });
     }

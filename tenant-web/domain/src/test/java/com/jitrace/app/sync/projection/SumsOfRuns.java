@@ -46,7 +46,7 @@ final class SumsOfRuns {
 
     /** The migration is older than the rows that mix stock and sold items. */
     private static void giveEachRunARow(Session session) {
-        List<ItemRun> runs = new RunRepository(session).where(Sql.of("TRUE"));
+        List<ItemRun> runs = TestApplication.running().the(RunRepository.class).where(Sql.of("TRUE"));
         Sql.of("DELETE FROM rm_run").execute(session);
         runs.stream()
                 .map(ItemRun::columns)

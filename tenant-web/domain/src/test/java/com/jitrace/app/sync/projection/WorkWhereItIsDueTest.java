@@ -85,6 +85,6 @@ class WorkWhereItIsDueTest {
     }
 
     private Cursor cursor(OrganisationId organisation) {
-        return databases.of(organisation, application.the(ReadModelQueries.class)::cursor);
+        return databases.inTransaction(organisation, application.the(ReadModelQueries.class)::cursor);
     }
 }

@@ -2,8 +2,9 @@ package com.jitrace.app.sync.readmodel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import java.lang.reflect.Proxy;
+import com.jitrace.app.testing.TestApplication;
 import java.util.List;
 import org.hibernate.Session;
 import org.junit.jupiter.api.Test;
@@ -17,26 +18,35 @@ class KnownRightsTest {
     private static final class Told extends ReadModelQueries {
         private long granted = 100;
 
+        Told() {
+            super(
+                    bean(Session.class),
+                    bean(KeyRepository.class),
+                    bean(ItemEventRepository.class),
+                    bean(RunRepository.class),
+                    bean(UnitRepository.class));
+        }
+
+        private static <T> T bean(Class<T> type) {
+            return TestApplication.running().the(type);
+        }
+
         @Override
-        public List<CertifiedLicence> licences(Session session) {
+        public List<CertifiedLicence> licences() {
             return List.of(new CertifiedLicence("a".repeat(32), BRAND, granted, 1_000));
         }
 
         @Override
-        public List<CertifiedAuthorisation> authorisationsForOwnGoods(Session session) {
+        public List<CertifiedAuthorisation> authorisationsForOwnGoods() {
             return List.of();
         }
     }
 
     private final Told model = new Told();
     private final KnownRights rights = new KnownRights(model);
-    private final Session session = (Session) Proxy.newProxyInstance(
-            Session.class.getClassLoader(), new Class<?>[] {Session.class}, (proxy, method, arguments) -> {
-                throw new AssertionError("asked the database by itself: " + method);
-            });
 
     private long granted(OrganisationId organisation, Cursor cursor) {
-        return rights.at(session, organisation, cursor).licences().get(0).granted();
+        return rights.at(organisation, cursor).licences().get(0).granted();
     }
 
     @Test

@@ -73,13 +73,15 @@ class RunQueriesTest {
     }
 
     private List<List<Integer>> startsOfRunsAndParts(BitSet items) {
-        return application.the(Databases.class).of(brand.id(), session -> {
+        return application.the(Databases.class).inTransaction(brand.id(), () -> {
             List<Integer> ofRuns = new ArrayList<>();
             List<Integer> ofParts = new ArrayList<>();
             application
                     .the(ReadModelQueries.class)
-                    .standings(session, REF, items, (first, last, status, custodian, addressee) -> ofRuns.add(first));
-            new PartQueries(session).insideNow(REF, items, (first, last, parentRef, parentIndex) -> ofParts.add(first));
+                    .standings(REF, items, (first, last, status, custodian, addressee) -> ofRuns.add(first));
+            application
+                    .the(PartQueries.class)
+                    .insideNow(REF, items, (first, last, parentRef, parentIndex) -> ofParts.add(first));
             return List.of(ofRuns, ofParts);
         });
     }
@@ -91,10 +93,15 @@ class RunQueriesTest {
     }
 
     private List<Run> stored(List<Run> runs) {
-        return application.the(Databases.class).of(brand.id(), session -> {
-            RunQueries.READ_MODEL.store(
-                    session, runs.stream().map(run -> new StoredRun(REF, run)).toList());
-            return RunQueries.READ_MODEL.read(session, REF, List.of(new Run.Span(0, Integer.MAX_VALUE)));
+        return application.the(Databases.class).inTransaction(brand.id(), () -> {
+            application
+                    .the(RunTableRepository.class)
+                    .store(
+                            RunTable.READ_MODEL,
+                            runs.stream().map(run -> new StoredRun(REF, run)).toList());
+            return application
+                    .the(ReadModelQueries.class)
+                    .read(RunTable.READ_MODEL, REF, List.of(new Run.Span(0, Integer.MAX_VALUE)));
         });
     }
 }

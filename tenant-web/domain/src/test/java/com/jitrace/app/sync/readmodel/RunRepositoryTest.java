@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -75,9 +75,9 @@ class RunRepositoryTest {
     void eachQueryAnswersAsIfEachRunHadARow() {
         for (int round = 0; round < 40; round++) {
             write(this::changeByChance);
-            read(session -> {
-                assertRuns(session);
-                assertPart(session, spanOfUpTo(150));
+            read(() -> {
+                assertRuns(APPLICATION.the(Session.class));
+                assertPart(APPLICATION.the(Session.class), spanOfUpTo(150));
                 return true;
             });
         }
@@ -97,19 +97,18 @@ class RunRepositoryTest {
     }
 
     private void assertRuns(Session session) {
-        RunRepository rows = new RunRepository(session);
+        RunRepository rows = APPLICATION.the(RunRepository.class);
         List<ItemRun> all = new ArrayList<>();
         rows.forEach(all::add);
         assertThat(all).isEqualTo(runs(state -> true));
-        assertThat(MODEL.madeIn(session, "lot"))
-                .isEqualTo(runs(state -> state.lot().equals("lot")));
-        assertThat(new UnitRepository(session).contents("case"))
+        assertThat(MODEL.madeIn("lot")).isEqualTo(runs(state -> state.lot().equals("lot")));
+        assertThat(APPLICATION.the(UnitRepository.class).contents("case"))
                 .isEqualTo(runs(state -> state.unit().equals("case")));
 
         List<ItemRun> stock = runs(state ->
                 state.status().equals(ItemState.RELEASED) && state.addressee().isEmpty());
         int offset = random.nextInt(stock.size() + 1);
-        assertThat(MODEL.held(session, List.of("shop"), ReadModelQueries.Side.IN_STOCK, offset, 2))
+        assertThat(MODEL.held(List.of("shop"), ReadModelQueries.Side.IN_STOCK, offset, 2))
                 .isEqualTo(stock.stream().skip(offset).limit(2).toList());
         assertThat(Sql.of(
                                 "SELECT SUM(?) FROM rm_run WHERE status = 'released' AND addressee = ''",
@@ -127,8 +126,8 @@ class RunRepositoryTest {
 
     private void assertPart(Session session, Run.Span span) {
         int item = span.first();
-        assertThat(MODEL.state(session, REF, item)).isEqualTo(states[item]);
-        assertThat(MODEL.stateAtCursor(session, REF, item).state()).isEqualTo(states[item]);
+        assertThat(MODEL.state(REF, item)).isEqualTo(states[item]);
+        assertThat(MODEL.stateAtCursor(REF, item).state()).isEqualTo(states[item]);
         assertThat(Sql.of(
                                 "SELECT COUNT(*) FROM rm_run r WHERE ? BETWEEN first_index AND last_index AND status = 'released' AND ?",
                                 item,
@@ -139,14 +138,13 @@ class RunRepositoryTest {
         Map<ItemState, Long> counts = Arrays.stream(states, span.first(), span.last() + 1)
                 .filter(state -> !state.equals(ItemState.UNTOLD))
                 .collect(Collectors.groupingBy(state -> state.withUnit("").withLot(""), Collectors.counting()));
-        assertThat(new RunRepository(session).countByState(REF, span)).isEqualTo(counts);
+        assertThat(APPLICATION.the(RunRepository.class).countByState(REF, span)).isEqualTo(counts);
 
         BitSet asked = new BitSet();
         asked.set(span.first(), span.last() + 1);
         String[] statuses = new String[ITEMS];
         Arrays.fill(statuses, "");
         MODEL.standings(
-                session,
                 REF,
                 asked,
                 (first, last, status, custodian, addressee) -> Arrays.fill(statuses, first, last + 1, status));
@@ -178,8 +176,11 @@ class RunRepositoryTest {
     }
 
     private static void write(Consumer<RunBuffer> changes) {
-        read(session -> {
-            RunBuffer rows = new RunBuffer(session, RunQueries.READ_MODEL);
+        read(() -> {
+            RunBuffer rows = new RunBuffer(
+                    APPLICATION.the(ReadModelQueries.class),
+                    APPLICATION.the(RunTableRepository.class),
+                    RunTable.READ_MODEL);
             changes.accept(rows);
             rows.flush();
             return true;
@@ -187,10 +188,10 @@ class RunRepositoryTest {
     }
 
     private static long rowCount() {
-        return read(Sql.of("SELECT COUNT(*) FROM rm_run")::number);
+        return APPLICATION.the(Databases.class).of(ORGANISATION, Sql.of("SELECT COUNT(*) FROM rm_run")::number);
     }
 
-    private static <T> T read(Function<Session, T> work) {
-        return APPLICATION.the(Databases.class).of(ORGANISATION, work);
+    private static <T> T read(Supplier<T> work) {
+        return APPLICATION.the(Databases.class).inTransaction(ORGANISATION, work);
     }
 }

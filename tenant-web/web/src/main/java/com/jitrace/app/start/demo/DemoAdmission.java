@@ -33,6 +33,7 @@ class DemoAdmission {
     private final Clock clock;
     private final Databases databases;
     private final AdmittingPartners partners;
+    private final PartnershipRepository partnershipRepository;
 
     @Inject
     DemoAdmission(
@@ -42,7 +43,8 @@ class DemoAdmission {
             DemoAccounts accounts,
             Clock clock,
             Databases databases,
-            AdmittingPartners partners) {
+            AdmittingPartners partners,
+            PartnershipRepository partnershipRepository) {
         this.partners = partners;
         this.databases = databases;
         this.organisations = organisations;
@@ -50,6 +52,7 @@ class DemoAdmission {
         this.proposals = proposals;
         this.accounts = accounts;
         this.clock = clock;
+        this.partnershipRepository = partnershipRepository;
     }
 
     void foundOperator(DemoJourney.ChainWait done) {
@@ -64,8 +67,8 @@ class DemoAdmission {
                 .findParty(partner, brand, PartyScope.ACTIVE_OR_OFFERED)
                 .orElseThrow()
                 .id());
-        databases.of(brand, session -> {
-            new PartnershipRepository(session).setReadsCodes(party, true);
+        databases.inTransaction(brand, () -> {
+            partnershipRepository.setReadsCodes(party, true);
             return true;
         });
     }

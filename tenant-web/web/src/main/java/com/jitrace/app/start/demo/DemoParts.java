@@ -10,7 +10,7 @@ import com.jitrace.app.supply.assembly.AssemblingItems;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.Sampling;
-import com.jitrace.app.supply.receiving.DecidedScanRepository;
+import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.OpeningGates;
 import com.jitrace.app.supply.receiving.ScanningParts;
 import com.jitrace.app.supply.trace.TracingParts;
@@ -47,7 +47,7 @@ public class DemoParts {
     private ScanningParts scanning;
 
     @Inject
-    private DecidedScanRepository decidedScanRepository;
+    private DecidedScanQueries decidedScanQueries;
 
     @Inject
     private TracingParts tracing;
@@ -140,8 +140,9 @@ public class DemoParts {
             }
         }
         done.until(() -> accepted.stream()
-                .allMatch(id -> decidedScanRepository.find(id)
-                        .filter(view -> view.standing() == DecidedScanRepository.Standing.FINAL)
+                .allMatch(id -> decidedScanQueries
+                        .find(id)
+                        .filter(view -> view.standing() == DecidedScanQueries.Standing.FINAL)
                         .isPresent()));
     }
 

@@ -41,7 +41,11 @@ public class MediaServlet extends HttpServlet {
     private final transient ProductFiles files;
 
     @Inject
-    public MediaServlet(BatchOwnerRepository batchOwnerRepository, Pictures pictures, ProductFiles files, PageFileService pageFiles) {
+    public MediaServlet(
+            BatchOwnerRepository batchOwnerRepository,
+            Pictures pictures,
+            ProductFiles files,
+            PageFileService pageFiles) {
         this.pageFiles = pageFiles;
         this.batchOwnerRepository = batchOwnerRepository;
         this.pictures = pictures;

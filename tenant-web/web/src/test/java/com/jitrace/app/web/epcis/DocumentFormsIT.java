@@ -9,6 +9,7 @@ import com.jitrace.app.exchange.epcis.format.EventHash;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.testing.TestApplication;
 import java.io.ByteArrayInputStream;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,9 +42,10 @@ class DocumentFormsIT extends TabletTrade {
         String earlier = EventHash.sha256(preHash.formatted("a.example/gtin/09521234543213/ser/7", ""));
         APPLICATION
                 .the(Databases.class)
-                .of(
+                .inTransaction(
                         BRAND.organisation.id(),
-                        session -> new EpcisEventRepository(session)
+                        () -> TestApplication.running()
+                                .the(EpcisEventRepository.class)
                                 .append(
                                         List.of(new EpcisEventRepository.NewEvent(
                                                 new KeptEvent(text, EventHash.id(earlier), earlier, false), 0)),

@@ -15,6 +15,7 @@ import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Reply;
 import com.jitrace.app.web.testing.TestBrand;
@@ -79,9 +80,10 @@ class EpcisLoadIT {
                     .toList();
             APPLICATION
                     .the(Databases.class)
-                    .of(
+                    .inTransaction(
                             brand.organisation.id(),
-                            session -> new EpcisEventRepository(session)
+                            () -> TestApplication.running()
+                                    .the(EpcisEventRepository.class)
                                     .append(some, APPLICATION.clock().millis()));
         }
         Map<String, Long> slowest = new TreeMap<>();

@@ -136,7 +136,9 @@ class PartnershipsIT {
                 .containsExactly("ENDED", "ACTIVE", "ACTIVE");
         Set<String> readers = APPLICATION
                 .the(Databases.class)
-                .of(BRAND.organisation.id(), session -> new PartnershipRepository(session).codeReaders());
+                .inTransaction(
+                        BRAND.organisation.id(),
+                        () -> APPLICATION.the(PartnershipRepository.class).codeReaders());
         assertThat(readers).containsExactly(RIVALS.distributor.party());
     }
 

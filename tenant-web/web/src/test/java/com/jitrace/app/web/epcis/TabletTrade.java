@@ -73,9 +73,9 @@ abstract class TabletTrade {
     static ItemState stateOf(String ref, int index) {
         return APPLICATION
                 .the(Databases.class)
-                .read(
+                .readOnly(
                         BRAND.organisation.id(),
-                        session -> APPLICATION.the(ReadModelQueries.class).state(session, ref, index));
+                        () -> APPLICATION.the(ReadModelQueries.class).state(ref, index));
     }
 
     long underWay() {

@@ -254,12 +254,11 @@ class ItemFactsIT {
         Outbox outbox = APPLICATION.the(Outbox.class);
         Databases databases = APPLICATION.the(Databases.class);
         Note copy = new Note(JsonFactory.read(note).getJsonObject("body").getString("doc"));
-        long row = databases.of(
-                partner.organisation.id(),
-                session -> outbox.addAgain(session, partner.organisation.id(), partner.party, copy));
+        long row = databases.inTransaction(
+                partner.organisation.id(), () -> outbox.addAgain(partner.organisation.id(), partner.party, copy));
         APPLICATION.settleAndPublish();
         String batch = databases
-                .of(partner.organisation.id(), session -> outbox.certified(session, row))
+                .inTransaction(partner.organisation.id(), () -> outbox.certified(row))
                 .orElseThrow()
                 .batchId();
         long leaf = ((Outcome.Final) APPLICATION.the(ChainGateway.class).outcome(batch)).firstIndex() + 1;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.availability.AnsweringScans;
 import com.jitrace.app.consumer.availability.RestoreGap;
+import com.jitrace.app.consumer.availability.RestoreGapRepository;
 import com.jitrace.app.consumer.hiddencode.SealService;
 import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
@@ -117,8 +118,10 @@ class WarningsEverywhereIT {
 
         long backup = APPLICATION.clock().millis();
         APPLICATION.clock().move(Duration.ofSeconds(2));
-        APPLICATION.the(Databases.class).control(session -> {
-            new RestoreGap(backup, APPLICATION.clock().millis(), true, Set.of()).store(session);
+        APPLICATION.the(Databases.class).inControlTransaction(() -> {
+            APPLICATION
+                    .the(RestoreGapRepository.class)
+                    .store(new RestoreGap(backup, APPLICATION.clock().millis(), true, Set.of()));
             return true;
         });
         APPLICATION.the(AnsweringScans.class).readRestores();

@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.goods.media.ArchiveRepository;
 import com.jitrace.app.goods.media.ArchiveService;
 import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.organisation.account.Role;
@@ -51,7 +52,10 @@ class ArchivesIT {
 
         FileArchive.Lookup found = BRAND.organisation.as(
                 Role.BRAND_USER,
-                () -> FileArchive.of(TestApplication.running().the(UnitOfWork.class), id)
+                () -> FileArchive.of(
+                                TestApplication.running().the(ArchiveRepository.class),
+                                TestApplication.running().the(UnitOfWork.class),
+                                id)
                         .find(cell));
 
         assertThat(found)
@@ -74,7 +78,10 @@ class ArchivesIT {
 
         FileArchive.Lookup found = BRAND.organisation.as(
                 Role.BRAND_USER,
-                () -> FileArchive.of(TestApplication.running().the(UnitOfWork.class), id)
+                () -> FileArchive.of(
+                                TestApplication.running().the(ArchiveRepository.class),
+                                TestApplication.running().the(UnitOfWork.class),
+                                id)
                         .find(cell));
 
         assertThat(found instanceof FileArchive.Missing missing ? missing.code() : "found")

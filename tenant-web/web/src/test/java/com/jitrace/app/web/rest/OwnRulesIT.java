@@ -11,7 +11,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestRules;
@@ -396,7 +396,9 @@ class OwnRulesIT {
     private static String opened(String commitment) {
         return APPLICATION
                 .the(Databases.class)
-                .read(BRAND.organisation.id(), session -> Opening.read(session, List.of(commitment)))
+                .readOnly(
+                        BRAND.organisation.id(),
+                        () -> APPLICATION.the(OpeningRepository.class).findAll(List.of(commitment)))
                 .getFirst()
                 .content();
     }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hibernate.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -299,14 +300,14 @@ class PackingLineIT {
         Batch wine = BRAND.issued(BRAND.product("Waiting wine"), 1);
         BRAND.organisation.as(
                 Role.BRAND_USER,
-                () -> APPLICATION.the(UnitOfWork.class).inOwnDatabase(session -> {
+                () -> APPLICATION.the(UnitOfWork.class).inTransaction(() -> {
                     Sql.of(
                                     "INSERT INTO packing_file (id, content) VALUES ('old', ?)",
                                     "4," + wine.code(0) + "," + label() + ",,A,1")
-                            .execute(session);
+                            .execute(APPLICATION.the(Session.class));
                     return APPLICATION
                             .the(Jobs.class)
-                            .start(session, new JobRequest("packing", "1", CanonicalJson.EMPTY.with("file", "old"), 1));
+                            .start(new JobRequest("packing", "1", CanonicalJson.EMPTY.with("file", "old"), 1));
                 }));
         APPLICATION.settleAndPublish();
         assertThat(lotOf(wine)).isEqualTo("A,1 1 never");

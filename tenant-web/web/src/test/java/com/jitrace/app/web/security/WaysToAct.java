@@ -222,11 +222,11 @@ final class WaysToAct implements AutoCloseable {
                     String body = APPLICATION.the(Ids.class).next();
                     APPLICATION
                             .the(Databases.class)
-                            .of(
+                            .inTransaction(
                                     person.organisation(),
-                                    session -> APPLICATION
+                                    () -> APPLICATION
                                             .the(MessageQueue.class)
-                                            .add(session, id, new NewMessage("probe", body, body, Map.of())));
+                                            .add(id, new NewMessage("probe", body, body, Map.of())));
                     APPLICATION.sendWebhooks();
                     return receiver.take().stream().anyMatch(call -> call.body().equals(body));
                 },

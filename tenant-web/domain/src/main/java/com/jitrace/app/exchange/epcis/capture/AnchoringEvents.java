@@ -30,15 +30,28 @@ class AnchoringEvents implements EpcisTask {
     private final NoteAuthors authors;
     private final Outbox outbox;
     private final CaptureEndings endings;
+    private final Session session;
+    private final EpcisAnchorRepository epcisAnchorRepository;
+    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
 
     @Inject
     AnchoringEvents(
-            UnitOfWork unitOfWork, CaptureSenders senders, NoteAuthors authors, Outbox outbox, CaptureEndings endings) {
+            UnitOfWork unitOfWork,
+            CaptureSenders senders,
+            NoteAuthors authors,
+            Outbox outbox,
+            CaptureEndings endings,
+            Session session,
+            EpcisAnchorRepository epcisAnchorRepository,
+            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory) {
         this.unitOfWork = unitOfWork;
         this.senders = senders;
         this.authors = authors;
         this.outbox = outbox;
         this.endings = endings;
+        this.session = session;
+        this.epcisAnchorRepository = epcisAnchorRepository;
+        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
     }
 
     private Sql isOpen() {
@@ -54,7 +67,7 @@ class AnchoringEvents implements EpcisTask {
     public Progress advance(OrganisationId organisation) {
         List<Anchor> open = unitOfWork.readDatabaseOf(
                 organisation,
-                session -> Sql.of(
+                () -> Sql.of(
                                 "SELECT a.first_event, a.capture, a.account_id, a.outbox_id, o.state NOT IN ('FINAL', 'REFUSED') FROM epcis_anchor a LEFT JOIN outbox o ON o.id = a.outbox_id WHERE ? AND a.retry_at <= ? ORDER BY a.first_event LIMIT ?",
                                 isOpen(),
                                 unitOfWork.now(),
@@ -78,15 +91,12 @@ class AnchoringEvents implements EpcisTask {
     }
 
     private Progress advanceOne(Anchor anchor, Optional<String> author) {
-        return unitOfWork.inOwnDatabase(session -> {
-            Sql.of(
-                            "SELECT leaves FROM epcis_anchor WHERE first_event = ? AND outbox_id = ? FOR UPDATE",
-                            anchor.firstEvent(),
-                            anchor.submission())
-                    .texts(session)
+        return unitOfWork.inTransaction(() -> {
+            epcisAnchorRepository
+                    .lockLeaves(anchor.firstEvent(), anchor.submission())
                     .forEach(leaves -> Sql.of(
                                     "UPDATE epcis_anchor SET ? WHERE first_event = ?",
-                                    next(session, anchor, leaves, author),
+                                    next(anchor, leaves, author),
                                     anchor.firstEvent())
                             .execute(session));
             return Progress.ADVANCED;
@@ -94,13 +104,12 @@ class AnchoringEvents implements EpcisTask {
     }
 
     /** Does the next thing for an anchor, and returns the change of its row. */
-    private Sql next(Session session, Anchor anchor, String leaves, Optional<String> author) {
+    private Sql next(Anchor anchor, String leaves, Optional<String> author) {
         if (anchor.submission() == 0 && author.isPresent()) {
             SignedIn who = unitOfWork.user();
             return Sql.of(
                     "outbox_id = ?",
                     outbox.add(
-                            session,
                             who.organisation(),
                             author.get(),
                             "epcis",
@@ -108,8 +117,8 @@ class AnchoringEvents implements EpcisTask {
                             List.of(new Note(
                                     LogTree.rootOfHashes(Hash.split(leaves)).hex()))));
         }
-        Optional<Outbox.Certified> certified = outbox.certified(session, anchor.submission());
-        EpcisCaptureRepository.of(session, anchor.capture()).ifPresent(rows -> {
+        Optional<Outbox.Certified> certified = outbox.certified(anchor.submission());
+        epcisCaptureRepositoryFactory.of(anchor.capture()).ifPresent(rows -> {
             if (certified.isEmpty()) {
                 rows.warn(
                         List.of(new EventFault(

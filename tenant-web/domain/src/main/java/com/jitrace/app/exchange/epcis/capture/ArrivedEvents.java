@@ -4,7 +4,6 @@ import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.exchange.epcis.step.Backlog;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
-import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,20 +30,25 @@ final class ArrivedEvents {
     /** The waiting events of this very capture, if a person runs it again. */
     private final long ownWaiting;
 
-    ArrivedEvents(EpcisCaptureRepository rows) {
+    ArrivedEvents(
+            CaptureQueries captureQueries,
+            OpenEventRepository openEventRepository,
+            EpcisEventRepository epcisEventRepository,
+            EpcisCaptureRepository rows) {
         Session session = rows.session();
-        height = RetryingEvents.HEIGHT.number(session);
-        Map<Integer, KeptEvent> events = rows.pending(Sql.of("TRUE"));
+        height = captureQueries.height();
+        Map<Integer, KeptEvent> events = CaptureJobRepository.allPending(rows);
         Map<Integer, KeptEvent> asEarlier = new HashMap<>();
         events.forEach((place, event) -> event.withEarlierHash().ifPresent(other -> asEarlier.put(place, other)));
-        EpcisEventRepository store = new EpcisEventRepository(session);
-        boolean anyDeclared = store.hasDeclarations();
-        Map<String, String> hashes = store.hashes(Stream.concat(events.values().stream(), asEarlier.values().stream())
+
+        boolean anyDeclared = epcisEventRepository.hasDeclarations();
+        Map<String, String> hashes = epcisEventRepository.hashes(Stream.concat(
+                        events.values().stream(), asEarlier.values().stream())
                 .flatMap(event ->
                         anyDeclared ? Stream.of(event.key(), KeptEvent.key(event.id(), true)) : Stream.of(event.key()))
                 .toList());
-        OpenEventRepository open = new OpenEventRepository(session);
-        List<OpenEventRepository.OpenEvent> held = open.of(events.values()).stream()
+
+        List<OpenEventRepository.OpenEvent> held = openEventRepository.of(events.values()).stream()
                 .filter(row -> !row.hold().refuses())
                 .toList();
         ownWaiting = held.stream().filter(row -> row.capture() == rows.number()).count();
@@ -53,7 +57,7 @@ final class ArrivedEvents {
                         OpenEventRepository.OpenEvent::key, row -> row.hold().rest(), (one, copy) -> one));
         backlog = new Backlog(
                 rests,
-                open.unfilledUnits(rests.keySet()),
+                openEventRepository.unfilledUnits(rests.keySet()),
                 events.values().stream()
                         .map(KeptEvent::id)
                         .filter(id -> anyDeclared && hashes.containsKey(KeptEvent.key(id, true)))

@@ -23,15 +23,8 @@ class CaptureEndings implements FollowedTable {
         Capture capture = rows.read(1);
         if (rows.isStored()) {
             rows.set("state = 'ENDED', finished_at = ?", clock.millis());
-            events.publish(
-                    rows.session(),
-                    new CaptureEnded(
-                            capture.id(),
-                            capture.success(),
-                            capture.stored(),
-                            capture.moved(),
-                            capture.waiting(),
-                            account));
+            events.publish(new CaptureEnded(
+                    capture.id(), capture.success(), capture.stored(), capture.moved(), capture.waiting(), account));
         }
     }
 

@@ -4,7 +4,6 @@ import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.exchange.epcis.step.EventHold;
 import com.jitrace.app.exchange.epcis.step.StoredOnly;
-import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,12 +23,12 @@ final class CaptureResult {
     private final Set<Integer> storedBefore;
     private final Set<Integer> moved;
 
-    CaptureResult(OpenCapture capture, EpcisCaptureRepository rows, long now) {
+    CaptureResult(OpenEventRepository openEventRepository, OpenCapture capture, EpcisCaptureRepository rows, long now) {
         this.capture = capture;
         this.rows = rows;
         this.now = now;
-        this.open = new OpenEventRepository(rows.session());
-        this.events = rows.pending(Sql.of("TRUE"));
+        this.open = openEventRepository;
+        this.events = CaptureJobRepository.allPending(rows);
         this.holds = new HashMap<>(rows.holds());
         this.storedBefore = rows.places("epcis_pending", "stored_before");
         this.moved = rows.places("epcis_step", "state = 'DONE'");
@@ -84,7 +83,7 @@ final class CaptureResult {
                 .filter(one -> !storedBefore.contains(one.getKey()) && !isRefused(one.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
-        rows.drop(Sql.of("TRUE"));
+        CaptureQueries.dropAllPending(rows);
         rows.set(
                 "state = 'STORED', events_stored = events_stored + ?, events_noted = events_noted + ?",
                 fresh.size(),

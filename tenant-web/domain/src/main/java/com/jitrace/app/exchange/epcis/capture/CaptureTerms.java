@@ -4,6 +4,7 @@ import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
 import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 
@@ -11,6 +12,13 @@ import java.util.List;
 @ApplicationScoped
 class CaptureTerms {
     private static final Duration KEPT = Duration.ofDays(90);
+
+    private final CapturedEntryRepository.Factory capturedEntryRepositoryFactory;
+
+    @Inject
+    CaptureTerms(CapturedEntryRepository.Factory capturedEntryRepositoryFactory) {
+        this.capturedEntryRepositoryFactory = capturedEntryRepositoryFactory;
+    }
 
     @Produces
     Term captures() {
@@ -31,6 +39,6 @@ class CaptureTerms {
     /** Longer than the chain allows corrections, so that a late declaration is told why it fails. */
     @Produces
     Term movements() {
-        return CapturedEntryRepository.movementsKept(KEPT);
+        return capturedEntryRepositoryFactory.movementsKept(KEPT);
     }
 }

@@ -12,7 +12,6 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,7 +26,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.hibernate.Session;
 
 /** Takes EPCIS documents of the signed-in user's organisation, and tells what became of them. */
 @ApplicationScoped
@@ -46,14 +44,26 @@ public class CapturingEvents {
     private final ChainAvailability chainAvailability;
     private final WorkRunner runner;
     private final PartnerStorage storage;
+    private final CaptureJobRepository captureJobRepository;
+    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+    private final EpcisEventRepository epcisEventRepository;
 
     @Inject
     CapturingEvents(
-            UnitOfWork unitOfWork, ChainAvailability chainAvailability, WorkRunner runner, PartnerStorage storage) {
+            UnitOfWork unitOfWork,
+            ChainAvailability chainAvailability,
+            WorkRunner runner,
+            PartnerStorage storage,
+            CaptureJobRepository captureJobRepository,
+            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
+            EpcisEventRepository epcisEventRepository) {
         this.unitOfWork = unitOfWork;
         this.chainAvailability = chainAvailability;
         this.runner = runner;
         this.storage = storage;
+        this.captureJobRepository = captureJobRepository;
+        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+        this.epcisEventRepository = epcisEventRepository;
     }
 
     /** Checks the form, stores the document and starts its job; throws {@link EpcisProblem}. */
@@ -110,17 +120,10 @@ public class CapturingEvents {
         SignedIn who = unitOfWork.user();
         storage.requireRoom(who.organisation());
         long now = unitOfWork.now();
-        return unitOfWork.inOwnDatabase(session -> {
-            requireRoom(session);
-            EpcisCaptureRepository rows = new EpcisCaptureRepository(
-                    session,
-                    Sql.of(
-                                    "INSERT INTO epcis_capture (id, account_id, on_error, state, created_at) VALUES (?, ?, ?, 'NEW', ?)",
-                                    unitOfWork.newId(),
-                                    who.accountId(),
-                                    onError.name(),
-                                    now)
-                            .insertedId(session));
+        return unitOfWork.inTransaction(() -> {
+            requireRoom();
+            EpcisCaptureRepository rows = epcisCaptureRepositoryFactory.create(
+                    captureJobRepository.insert(unitOfWork.newId(), who.accountId(), onError, now));
             rows.refuse(document.faults(), now);
             rows.add(document.events());
             rows.warn(document.warnings(), now);
@@ -129,15 +132,13 @@ public class CapturingEvents {
         });
     }
 
-    private static void requireRoom(Session session) {
-        if (Sql.of("SELECT COUNT(*) FROM epcis_capture WHERE " + OpenCapture.IS_OPEN)
-                        .number(session)
-                >= OPEN_CAPTURES_MAX) {
+    private void requireRoom() {
+        if (captureJobRepository.countOpen() >= OPEN_CAPTURES_MAX) {
             throw new EpcisProblem(
                     EpcisProblem.Kind.TOO_MANY,
                     OPEN_CAPTURES_MAX + " captures are running. Send this one again when some have ended.");
         }
-        if (new EpcisEventRepository(session).capturedCharacters() >= STORED_CHARACTERS_MAX) {
+        if (epcisEventRepository.capturedCharacters() >= STORED_CHARACTERS_MAX) {
             throw new EpcisProblem(
                     EpcisProblem.Kind.CAPTURE_LIMIT,
                     "Your organisation has stored its " + STORED_CHARACTERS_MAX
@@ -146,8 +147,8 @@ public class CapturingEvents {
     }
 
     public Optional<Capture> find(String id) {
-        return unitOfWork.inOwnDatabase(
-                session -> EpcisCaptureRepository.of(session, id).map(rows -> rows.read(DocumentLimits.EVENTS_MAX)));
+        return unitOfWork.inTransaction(
+                () -> epcisCaptureRepositoryFactory.of(id).map(rows -> rows.read(DocumentLimits.EVENTS_MAX)));
     }
 
     /**
@@ -156,14 +157,6 @@ public class CapturingEvents {
      * @param before the id of a capture, or ""
      */
     public List<Capture> list(String before, int rowsMax) {
-        return unitOfWork.inOwnDatabase(session -> Sql.of(
-                        "SELECT number FROM epcis_capture WHERE NOT automatic AND number < ? ORDER BY number DESC LIMIT ?",
-                        before.isEmpty()
-                                ? Long.MAX_VALUE
-                                : EpcisCaptureRepository.of(session, before)
-                                        .map(EpcisCaptureRepository::number)
-                                        .orElse(0L),
-                        rowsMax)
-                .list(session, row -> new EpcisCaptureRepository(session, row.getLong(1)).read(ERRORS_IN_LISTS_MAX)));
+        return unitOfWork.inTransaction(() -> captureJobRepository.listBefore(before, rowsMax, ERRORS_IN_LISTS_MAX));
     }
 }

@@ -9,6 +9,8 @@ import com.jitrace.app.exchange.epcis.step.StoredOnly;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.store.LongRowRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -25,15 +27,13 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** The rows of one capture, in the caller's session. */
-record EpcisCaptureRepository(Session session, long number) {
+record EpcisCaptureRepository(
+        Factory epcisCaptureRepositoryFactory,
+        OpenEventRepository openEventRepository,
+        LongRowRepository longRowRepository,
+        Session session,
+        long number) {
     private static final int RANGE_PLACES_MIN = 32;
-
-    static Optional<EpcisCaptureRepository> of(Session session, String id) {
-        return Sql.of("SELECT number FROM epcis_capture WHERE id = ?", Sql.ascii(id))
-                .list(session, row -> new EpcisCaptureRepository(session, row.getLong(1)))
-                .stream()
-                .findFirst();
-    }
 
     Capture read(int errorsMax) {
         return Sql.of(
@@ -67,11 +67,7 @@ record EpcisCaptureRepository(Session session, long number) {
                         refuses,
                         StoredOnly.PREFIX + "%",
                         rowsMax)
-                .list(session, EpcisCaptureRepository::fault);
-    }
-
-    static EventFault fault(ResultSet row) throws SQLException {
-        return new EventFault(row.getInt(1), row.getString(2), row.getString(3));
+                .list(session, epcisCaptureRepositoryFactory::fault);
     }
 
     private List<EventFault> waits(int rowsMax) {
@@ -79,7 +75,7 @@ record EpcisCaptureRepository(Session session, long number) {
                         "SELECT place, code, CONCAT('The event waits. ', detail) FROM epcis_open WHERE capture = ? AND cause <> 'REFUSED' ORDER BY place LIMIT ?",
                         number,
                         rowsMax)
-                .list(session, EpcisCaptureRepository::fault);
+                .list(session, epcisCaptureRepositoryFactory::fault);
     }
 
     private List<Capture.StoredReason> notes() {
@@ -87,13 +83,15 @@ record EpcisCaptureRepository(Session session, long number) {
                         "SELECT MIN(place), code, MIN(detail), COUNT(*) FROM epcis_fault WHERE capture = ? AND code LIKE ? GROUP BY code ORDER BY 1",
                         number,
                         StoredOnly.PREFIX + "%")
-                .list(session, row -> new Capture.StoredReason(fault(row), row.getInt(4)));
+                .list(
+                        session,
+                        row -> new Capture.StoredReason(epcisCaptureRepositoryFactory.fault(row), row.getInt(4)));
     }
 
     /** Warnings and notes, by the place of their event. */
     Map<Integer, List<EventFault>> remarks() {
         return Sql.of("SELECT place, code, detail FROM epcis_fault WHERE capture = ? AND NOT refuses", number)
-                .list(session, EpcisCaptureRepository::fault)
+                .list(session, epcisCaptureRepositoryFactory::fault)
                 .stream()
                 .collect(Collectors.groupingBy(EventFault::event));
     }
@@ -136,7 +134,8 @@ record EpcisCaptureRepository(Session session, long number) {
         List<List<Object>> rows = new ArrayList<>();
         events.forEach((place, event) ->
                 rows.add(List.of(event.text(), event.id(), event.hash(), event.declaresError(), number, place)));
-        LongRowRepository.insert(session, "INSERT INTO epcis_pending (" + EpcisEventRepository.KEPT_COLUMNS + ", capture, place)", rows);
+        longRowRepository.insert(
+                "INSERT INTO epcis_pending (" + EpcisEventRepository.KEPT_COLUMNS + ", capture, place)", rows);
     }
 
     long pendingBytes() {
@@ -180,8 +179,7 @@ record EpcisCaptureRepository(Session session, long number) {
     }
 
     void addSteps(List<StepPlan.Planned> steps) {
-        LongRowRepository.insert(
-                session,
+        longRowRepository.insert(
                 "INSERT INTO epcis_step (capture, place, act, wave, step)",
                 steps.stream()
                         .map(one -> List.of(
@@ -256,10 +254,11 @@ record EpcisCaptureRepository(Session session, long number) {
                 true,
                 holds.stream().filter(EventHold::refuses).map(EventHold::fault).toList(),
                 now);
-        LongRowRepository.insert(
-                session,
+        longRowRepository.insert(
                 "REPLACE INTO epcis_hold (capture, " + OpenEventRepository.HOLD_COLUMNS + ")",
-                holds.stream().map(one -> OpenEventRepository.values(number, one)).toList());
+                holds.stream()
+                        .map(one -> OpenEventRepository.values(number, one))
+                        .toList());
         Sql.of(
                         "DELETE FROM epcis_step WHERE capture = ? AND state <> 'DONE' AND place IN (?)",
                         number,
@@ -272,7 +271,7 @@ record EpcisCaptureRepository(Session session, long number) {
 
     Map<Integer, EventHold> holds() {
         return Sql.of("SELECT " + OpenEventRepository.HOLD_COLUMNS + " FROM epcis_hold WHERE capture = ?", number)
-                .list(session, OpenEventRepository::hold)
+                .list(session, openEventRepository::hold)
                 .stream()
                 .collect(Collectors.toMap(EventHold::place, hold -> hold));
     }
@@ -300,6 +299,39 @@ record EpcisCaptureRepository(Session session, long number) {
         for (String table : List.of("epcis_pending", "epcis_step", "epcis_hold")) {
             Sql.of("DELETE FROM " + table + " WHERE capture = ? AND ?", number, condition)
                     .execute(session);
+        }
+    }
+
+    /** Holds what each {@link EpcisCaptureRepository} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final OpenEventRepository openEventRepository;
+        private final LongRowRepository longRowRepository;
+        private final Session session;
+
+        @Inject
+        Factory(OpenEventRepository openEventRepository, LongRowRepository longRowRepository, Session session) {
+            this.openEventRepository = openEventRepository;
+            this.longRowRepository = longRowRepository;
+            this.session = session;
+        }
+
+        EpcisCaptureRepository create(long number) {
+            return new EpcisCaptureRepository(this, openEventRepository, longRowRepository, session, number);
+        }
+
+        Optional<EpcisCaptureRepository> of(String id) {
+            return Sql.of("SELECT number FROM epcis_capture WHERE id = ?", Sql.ascii(id))
+                    .list(
+                            session,
+                            row -> new EpcisCaptureRepository(
+                                    this, openEventRepository, longRowRepository, session, row.getLong(1)))
+                    .stream()
+                    .findFirst();
+        }
+
+        EventFault fault(ResultSet row) throws SQLException {
+            return new EventFault(row.getInt(1), row.getString(2), row.getString(3));
         }
     }
 }

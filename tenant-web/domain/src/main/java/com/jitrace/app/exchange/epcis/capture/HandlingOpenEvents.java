@@ -3,7 +3,6 @@ package com.jitrace.app.exchange.epcis.capture;
 import com.jitrace.app.exchange.epcis.step.EventHold;
 import com.jitrace.app.exchange.epcis.step.OutsideCustomerRepository;
 import com.jitrace.app.exchange.epcis.step.StoredOnly;
-import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.WorkKind;
@@ -28,8 +27,6 @@ import org.hibernate.Session;
 public class HandlingOpenEvents {
     public static final List<String> EXPORTED_TABLES = List.of("epcis_open", OutsideCustomerRepository.TABLE);
 
-    private static final int REASONS_MAX = 5;
-
     /** Files of one delivery often come minutes apart. */
     private static final Duration EARLIER_EVENT_DUE = Duration.ofHours(1);
 
@@ -43,12 +40,30 @@ public class HandlingOpenEvents {
     private final UnitOfWork unitOfWork;
     private final WorkRunner runner;
     private final ChainAvailability chainAvailability;
+    private final Session session;
+    private final CaptureJobRepository captureJobRepository;
+    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+    private final OpenEventRepository openEventRepository;
+    private final OutsideCustomerRepository outsideCustomerRepository;
 
     @Inject
-    HandlingOpenEvents(UnitOfWork unitOfWork, WorkRunner runner, ChainAvailability chainAvailability) {
+    HandlingOpenEvents(
+            UnitOfWork unitOfWork,
+            WorkRunner runner,
+            ChainAvailability chainAvailability,
+            Session session,
+            CaptureJobRepository captureJobRepository,
+            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
+            OpenEventRepository openEventRepository,
+            OutsideCustomerRepository outsideCustomerRepository) {
         this.unitOfWork = unitOfWork;
         this.runner = runner;
         this.chainAvailability = chainAvailability;
+        this.session = session;
+        this.captureJobRepository = captureJobRepository;
+        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+        this.openEventRepository = openEventRepository;
+        this.outsideCustomerRepository = outsideCustomerRepository;
     }
 
     private Sql needsPerson() {
@@ -61,8 +76,8 @@ public class HandlingOpenEvents {
     public long countTasks() {
         return unitOfWork.readDatabaseOf(
                 unitOfWork.user().organisation(),
-                Sql.of("SELECT COUNT(DISTINCT capture) FROM epcis_open WHERE NOT is_copy AND ?", needsPerson())
-                        ::number);
+                () -> Sql.of("SELECT COUNT(DISTINCT capture) FROM epcis_open WHERE NOT is_copy AND ?", needsPerson())
+                        .number(session));
     }
 
     /** Those that need a person first, then the newest. */
@@ -76,43 +91,23 @@ public class HandlingOpenEvents {
                 .sortable("document", "capture")
                 .sortable("state", "urgent");
         return unitOfWork
-                .inOwnDatabase(session -> list.read(
-                        session, query, rest -> Sql.of("SELECT * FROM ?", rest).list(session, OpenCapture.class)))
-                .load(some -> unitOfWork.inOwnDatabase(session ->
-                        some.stream().map(one -> document(session, one)).toList()));
-    }
-
-    private record OpenCapture(long capture, int refused, boolean urgent) {}
-
-    private OpenDocument document(Session session, OpenCapture open) {
-        EpcisCaptureRepository rows = new EpcisCaptureRepository(session, open.capture());
-        return new OpenDocument(
-                rows.read(1),
-                open.refused(),
-                open.urgent(),
-                new OpenEventRepository(session)
-                                .where(Sql.of(
-                                        "capture = ? AND code <> '' ORDER BY retried, place LIMIT ?",
-                                        rows.number(),
-                                        REASONS_MAX))
-                                .stream()
-                                .map(OpenEventRepository.OpenEvent::hold)
-                                .toList(),
-                unlisted(rows));
+                .inTransaction(() -> list.read(
+                        session,
+                        query,
+                        rest -> Sql.of("SELECT * FROM ?", rest).list(session, OpenEventRepository.ListedCapture.class)))
+                .load(some -> unitOfWork.inTransaction(() -> some.stream()
+                        .map(one -> openEventRepository.openDocument(one))
+                        .toList()));
     }
 
     /** The GLNs that {@link #runAsSales} would take. */
     public List<String> unlistedCustomers(String capture) {
-        return unitOfWork.inOwnDatabase(session -> EpcisCaptureRepository.of(session, capture)
-                .map(HandlingOpenEvents::unlisted)
-                .orElse(List.of()));
+        return unitOfWork.inTransaction(() ->
+                epcisCaptureRepositoryFactory.of(capture).map(this::unlisted).orElse(List.of()));
     }
 
-    private static List<String> unlisted(EpcisCaptureRepository rows) {
-        return Sql.of(
-                        "SELECT DISTINCT subject FROM epcis_open WHERE capture = ? AND cause = 'UNLISTED' ORDER BY 1",
-                        rows.number())
-                .texts(rows.session());
+    List<String> unlisted(EpcisCaptureRepository rows) {
+        return openEventRepository.unlistedSubjects(rows.number());
     }
 
     /** Runs its open events in the signed-in user's name. False if it has none, or is running. */
@@ -126,26 +121,16 @@ public class HandlingOpenEvents {
     public boolean runAsSales(String capture) {
         chainAvailability.mustBeOpen();
         return ifOpen(capture, rows -> {
-            new OutsideCustomerRepository(rows.session()).add(unlisted(rows));
+            outsideCustomerRepository.add(unlisted(rows));
             reopen(rows);
         });
     }
 
     private void reopen(EpcisCaptureRepository rows) {
-        Sql.of(
-                        "INSERT INTO epcis_pending (capture, place, " + EpcisEventRepository.KEPT_COLUMNS
-                                + ") SELECT capture, place, " + EpcisEventRepository.KEPT_COLUMNS
-                                + " FROM epcis_open WHERE capture = ? AND NOT is_copy",
-                        rows.number())
-                .execute(rows.session());
-        Sql.of("DELETE FROM epcis_open WHERE capture = ? AND cause = 'REFUSED'", rows.number())
-                .execute(rows.session());
+        captureJobRepository.makePendingAgain(rows.number());
+        openEventRepository.deleteRefused(rows.number());
         // a malformed event is not kept, so its error stays
-        Sql.of(
-                        "DELETE FROM epcis_fault WHERE capture = ? AND (refuses AND code <> 'epcis.form' OR place IN (?))",
-                        rows.number(),
-                        rows.places("epcis_pending", "TRUE"))
-                .execute(rows.session());
+        CaptureJobRepository.deleteFaultsForRetry(rows);
         rows.set(
                 "state = 'NEW', finished_at = 0, failures = 0, account_id = ?",
                 unitOfWork.user().accountId());
@@ -155,12 +140,9 @@ public class HandlingOpenEvents {
     /** Its waiting events stay stored and move nothing; refused ones are forgotten. */
     public boolean dismiss(String capture) {
         return ifOpen(capture, rows -> {
-            OpenEventRepository open = new OpenEventRepository(rows.session());
-            open.delete(open.where(Sql.of("capture = ? AND cause = 'REFUSED'", rows.number())));
-            open.close(
-                    open.where(Sql.of(
-                            "cause <> 'REFUSED' AND event_key IN (SELECT event_key FROM epcis_open WHERE capture = ?)",
-                            rows.number())),
+            openEventRepository.delete(OpenEventRepository.refusedOf(openEventRepository, rows.number()));
+            openEventRepository.close(
+                    OpenEventRepository.waitingOf(openEventRepository, rows.number()),
                     false,
                     row -> List.of(StoredOnly.DISMISSED.of(0)),
                     unitOfWork.now());
@@ -168,24 +150,21 @@ public class HandlingOpenEvents {
     }
 
     private boolean ifOpen(String capture, Consumer<EpcisCaptureRepository> work) {
-        return unitOfWork.inOwnDatabase(session -> {
-            Optional<EpcisCaptureRepository> rows = Sql.of(
-                            "SELECT number FROM epcis_capture c WHERE id = ? AND state = 'ENDED' AND EXISTS (SELECT 1 FROM epcis_open o WHERE o.capture = c.number AND NOT o.is_copy) FOR UPDATE",
-                            Sql.ascii(capture))
-                    .first(session, row -> new EpcisCaptureRepository(session, row.getLong(1)));
+        return unitOfWork.inTransaction(() -> {
+            Optional<EpcisCaptureRepository> rows = captureJobRepository.lockIfOpen(capture);
             rows.ifPresent(work);
             return rows.isPresent();
         });
     }
 
     public List<String> outsideCustomers() {
-        return unitOfWork.inOwnDatabase(session -> new OutsideCustomerRepository(session).all());
+        return unitOfWork.inTransaction(() -> outsideCustomerRepository.all());
     }
 
     /** Later shipments to this GLN wait again. */
     public void forgetCustomer(String gln) {
-        unitOfWork.inOwnDatabase(session -> {
-            new OutsideCustomerRepository(session).remove(gln);
+        unitOfWork.inTransaction(() -> {
+            outsideCustomerRepository.remove(gln);
             return true;
         });
     }

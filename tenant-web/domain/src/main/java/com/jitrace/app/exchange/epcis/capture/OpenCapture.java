@@ -1,13 +1,10 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
-import org.hibernate.Session;
 
 /** A capture that is being worked on, at the revision that this thread knows. */
 final class OpenCapture {
@@ -30,9 +27,17 @@ final class OpenCapture {
     final long seenHeight;
     final List<String> awaitedBatches;
     final long awaitedUntil;
+    private final CaptureJobRepository captureJobRepository;
+    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
     private int revision;
 
-    private OpenCapture(ResultSet row) throws SQLException {
+    OpenCapture(
+            CaptureJobRepository captureJobRepository,
+            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
+            ResultSet row)
+            throws SQLException {
+        this.captureJobRepository = captureJobRepository;
+        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
         number = row.getLong(1);
         id = row.getString(2);
         account = row.getString(3);
@@ -46,18 +51,8 @@ final class OpenCapture {
         awaitedUntil = row.getLong(11);
     }
 
-    /** An organisation's captures are worked on in the order in which they came. */
-    static Optional<OpenCapture> oldest(Session session) {
-        return Sql.of(
-                        "SELECT number, id, account_id, on_error = 'ROLLBACK', state = 'PLANNED', failures, revision, automatic, seen_height, awaited_batches, awaited_until FROM epcis_capture FORCE INDEX (epcis_capture_state) WHERE "
-                                + IS_OPEN + " ORDER BY number LIMIT 1")
-                .list(session, OpenCapture::new)
-                .stream()
-                .findFirst();
-    }
-
-    EpcisCaptureRepository rows(Session session) {
-        return new EpcisCaptureRepository(session, number);
+    EpcisCaptureRepository rows() {
+        return epcisCaptureRepositoryFactory.create(number);
     }
 
     int revision() {
@@ -65,14 +60,12 @@ final class OpenCapture {
     }
 
     /** Takes the next revision for this transaction, or throws {@link Overtaken}. Call {@link #committed} after the commit. */
-    EpcisCaptureRepository claim(Session session) {
-        if (Sql.of("SELECT COALESCE(MAX(revision), -1) FROM epcis_capture WHERE number = ? FOR UPDATE", number)
-                        .number(session)
-                != revision) {
+    EpcisCaptureRepository claim() {
+        if (captureJobRepository.lockRevision(number) != revision) {
             throw new Overtaken();
         }
-        rows(session).set("revision = ?", revision + 1);
-        return rows(session);
+        rows().set("revision = ?", revision + 1);
+        return rows();
     }
 
     void committed() {
@@ -81,8 +74,8 @@ final class OpenCapture {
 
     /** One transaction of the work. */
     void change(UnitOfWork unitOfWork, Consumer<EpcisCaptureRepository> work) {
-        unitOfWork.inOwnDatabase(session -> {
-            work.accept(claim(session));
+        unitOfWork.inTransaction(() -> {
+            work.accept(claim());
             return true;
         });
         committed();

@@ -1,13 +1,17 @@
 package com.jitrace.app.exchange.epcis.capture;
 
+import com.jitrace.app.exchange.epcis.format.DocumentLimits;
 import com.jitrace.app.exchange.epcis.format.EventFault;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.exchange.epcis.step.EventHold;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.store.LongRowRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -20,7 +24,16 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** The events that wait or were refused, after their captures have ended; in the caller's session. */
-record OpenEventRepository(Session session) {
+@Dependent
+class OpenEventRepository {
+    private static final int REASONS_MAX = 5;
+
+    private static final int EVENTS_MAX = 2_000;
+
+    static final Sql DUE_AT = Sql.of("IF(seen_height < (?), soon_at, late_at)", CaptureQueries.HEIGHT);
+
+    record ListedCapture(long capture, int refused, boolean urgent) {}
+
     static final String HOLD_COLUMNS = "place, code, detail, cause, subject, rest";
 
     /** Refused events count against no other limit. */
@@ -28,6 +41,23 @@ record OpenEventRepository(Session session) {
 
     /** One capture's row of an event; an event that was sent again has several. */
     record OpenEvent(long capture, String key, EventHold hold) {}
+
+    private final Session session;
+    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+    private final HandlingOpenEvents handlingOpenEvents;
+    private final LongRowRepository longRowRepository;
+
+    @Inject
+    OpenEventRepository(
+            Session session,
+            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
+            HandlingOpenEvents handlingOpenEvents,
+            LongRowRepository longRowRepository) {
+        this.session = session;
+        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+        this.handlingOpenEvents = handlingOpenEvents;
+        this.longRowRepository = longRowRepository;
+    }
 
     static List<Object> values(long capture, EventHold hold) {
         return List.of(
@@ -40,9 +70,9 @@ record OpenEventRepository(Session session) {
                 String.join("\n", hold.rest()));
     }
 
-    static EventHold hold(ResultSet row) throws SQLException {
+    EventHold hold(ResultSet row) throws SQLException {
         return new EventHold(
-                EpcisCaptureRepository.fault(row),
+                epcisCaptureRepositoryFactory.fault(row),
                 EventHold.Cause.valueOf(row.getString(4)),
                 row.getString(5),
                 row.getString(6).lines().toList());
@@ -106,8 +136,7 @@ record OpenEventRepository(Session session) {
         }
         Sql.of("UPDATE epcis_open SET is_copy = TRUE, retried = FALSE, body = '' WHERE event_key IN (?)", waiting)
                 .execute(session);
-        LongRowRepository.insert(
-                session,
+        longRowRepository.insert(
                 "REPLACE INTO epcis_open (capture, " + HOLD_COLUMNS + ", " + EpcisEventRepository.KEPT_COLUMNS
                         + ", event_key, characters, account_id, held_at, retried, seen_height, late_at)",
                 rows);
@@ -144,7 +173,7 @@ record OpenEventRepository(Session session) {
     /** Ends the wait, and tells the rows' captures. An event that had moved a part of its goods is counted already. */
     void close(List<OpenEvent> rows, boolean moved, Function<OpenEvent, List<EventFault>> remarks, long now) {
         byCapture(rows).forEach((number, some) -> {
-            EpcisCaptureRepository capture = new EpcisCaptureRepository(session, number);
+            EpcisCaptureRepository capture = epcisCaptureRepositoryFactory.create(number);
             capture.set(
                     moved ? "events_moved = events_moved + ?" : "events_noted = events_noted + ?",
                     some.stream().filter(row -> row.hold().rest().isEmpty()).count());
@@ -160,5 +189,77 @@ record OpenEventRepository(Session session) {
 
     private static Map<Long, List<OpenEvent>> byCapture(List<OpenEvent> rows) {
         return rows.stream().collect(Collectors.groupingBy(OpenEvent::capture));
+    }
+
+    HandlingOpenEvents.OpenDocument openDocument(ListedCapture open) {
+        EpcisCaptureRepository rows = epcisCaptureRepositoryFactory.create(open.capture());
+        return new HandlingOpenEvents.OpenDocument(
+                rows.read(1),
+                open.refused(),
+                open.urgent(),
+                this.where(Sql.of(
+                                "capture = ? AND code <> '' ORDER BY retried, place LIMIT ?",
+                                rows.number(),
+                                REASONS_MAX))
+                        .stream()
+                        .map(OpenEventRepository.OpenEvent::hold)
+                        .toList(),
+                handlingOpenEvents.unlisted(rows));
+    }
+
+    /** The keys of those that are due, and then of others on which they may depend. */
+    List<String> chooseForRetry(String account, long now) {
+        List<String> keys = new ArrayList<>();
+        long characters = 0;
+        for (Map.Entry<String, Integer> event : Sql.of(
+                        "SELECT event_key, characters FROM epcis_open WHERE retried = TRUE AND account_id = ? ORDER BY ? > ?, tries, capture, place LIMIT ?",
+                        account,
+                        DUE_AT,
+                        now,
+                        EVENTS_MAX)
+                .list(session, row -> Map.entry(row.getString(1), row.getInt(2)))) {
+            if (characters < DocumentLimits.DOCUMENT_BYTES_MAX / 4) {
+                keys.add(event.getKey());
+            }
+            characters += event.getValue();
+        }
+        return keys;
+    }
+
+    List<String> unlistedSubjects(long number) {
+        return Sql.of(
+                        "SELECT DISTINCT subject FROM epcis_open WHERE capture = ? AND cause = 'UNLISTED' ORDER BY 1",
+                        number)
+                .texts(session);
+    }
+
+    void deleteRefused(long number) {
+        Sql.of("DELETE FROM epcis_open WHERE capture = ? AND cause = 'REFUSED'", number)
+                .execute(session);
+    }
+
+    static List<OpenEvent> refusedOf(OpenEventRepository open, long number) {
+        return open.where(Sql.of("capture = ? AND cause = 'REFUSED'", number));
+    }
+
+    static List<OpenEvent> waitingOf(OpenEventRepository open, long number) {
+        return open.where(Sql.of(
+                "cause <> 'REFUSED' AND event_key IN (SELECT event_key FROM epcis_open WHERE capture = ?)", number));
+    }
+
+    List<String> retriedSenders(long now) {
+        Sql sender = Sql.of(
+                "SELECT account_id FROM epcis_open WHERE retried = TRUE AND ? <= ? AND NOT EXISTS (SELECT 1 FROM epcis_capture WHERE "
+                        + OpenCapture.IS_OPEN + ") LIMIT 1",
+                DUE_AT,
+                now);
+        return sender.texts(session);
+    }
+
+    void stopRetrying(long now, Duration retriedFor) {
+        Sql.of(
+                        "UPDATE epcis_open SET retried = FALSE WHERE retried = TRUE AND held_at < ?",
+                        now - retriedFor.toMillis())
+                .execute(session);
     }
 }

@@ -6,10 +6,8 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.List;
 import java.util.Optional;
 
 /** Limits the events that the partners of one paying brand store together. Call it outside transactions. */
@@ -19,18 +17,24 @@ class PartnerStorage {
 
     private final Databases databases;
     private final Organisations organisations;
+    private final EpcisStorageRepository epcisStorageRepository;
+    private final EpcisEventRepository epcisEventRepository;
 
     @Inject
-    PartnerStorage(Databases databases, Organisations organisations) {
+    PartnerStorage(
+            Databases databases,
+            Organisations organisations,
+            EpcisStorageRepository epcisStorageRepository,
+            EpcisEventRepository epcisEventRepository) {
         this.databases = databases;
         this.organisations = organisations;
+        this.epcisStorageRepository = epcisStorageRepository;
+        this.epcisEventRepository = epcisEventRepository;
     }
 
     void requireRoom(OrganisationId organisation) {
         brandOf(organisation).ifPresent(brand -> {
-            Sql stored =
-                    Sql.of("SELECT SUM(stored_characters) FROM epcis_storage WHERE paying_brand = ?", brand.value());
-            if (databases.readControl(stored::number) >= CHARACTERS_MAX) {
+            if (databases.readOnlyControl(() -> epcisStorageRepository.charactersOf(brand)) >= CHARACTERS_MAX) {
                 throw new EpcisProblem(
                         EpcisProblem.Kind.CAPTURE_LIMIT,
                         "The partners of your brand have stored their " + CHARACTERS_MAX
@@ -42,12 +46,9 @@ class PartnerStorage {
     /** Copies the organisation's total, so the next capture makes up for a call that a crash prevented. */
     void update(OrganisationId organisation) {
         brandOf(organisation).ifPresent(brand -> {
-            long characters = databases.read(organisation, session -> new EpcisEventRepository(session).capturedCharacters());
-            databases.control(session -> {
-                Sql.of(
-                                "REPLACE INTO epcis_storage (organisation_id, paying_brand, stored_characters) VALUES (?)",
-                                List.of(organisation.value(), brand.value(), characters))
-                        .execute(session);
+            long characters = databases.readOnly(organisation, () -> epcisEventRepository.capturedCharacters());
+            databases.inControlTransaction(() -> {
+                epcisStorageRepository.store(organisation, brand, characters);
                 return true;
             });
         });

@@ -5,7 +5,6 @@ import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Team;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.Outcome;
@@ -23,40 +22,39 @@ import java.util.List;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ProvingEvents {
-    private record Anchor(long firstEvent, EventCommitments commitments, List<Hash> leaves, String batch) {}
 
     private final UnitOfWork unitOfWork;
     private final ChainGateway chain;
     private final Team team;
+    private final EpcisAnchorRepository epcisAnchorRepository;
+    private final EpcisEventRepository epcisEventRepository;
 
     @Inject
-    ProvingEvents(UnitOfWork unitOfWork, ChainGateway chain, Team team) {
+    ProvingEvents(
+            UnitOfWork unitOfWork,
+            ChainGateway chain,
+            Team team,
+            EpcisAnchorRepository epcisAnchorRepository,
+            EpcisEventRepository epcisEventRepository) {
         this.team = team;
         this.unitOfWork = unitOfWork;
         this.chain = chain;
+        this.epcisAnchorRepository = epcisAnchorRepository;
+        this.epcisEventRepository = epcisEventRepository;
     }
 
     /** One proof for the event, and one for its error declaration, in the form of docs/spec/epcis.md. */
     public List<JsonObject> proofs(String eventId) {
         team.leader();
-        return unitOfWork.inOwnDatabase(session -> new EpcisEventRepository(session).withId(eventId)).stream()
+        return unitOfWork.inTransaction(() -> epcisEventRepository.withId(eventId)).stream()
                 .map(event -> event.leaf() == 0 ? ofCaptured(event) : withEntry(JsonFactory.object(), event.leaf()))
                 .map(JsonObjectBuilder::build)
                 .toList();
     }
 
     private JsonObjectBuilder ofCaptured(EpcisEventRepository.Row event) {
-        Anchor anchor = unitOfWork.inOwnDatabase(session -> Sql.of(
-                        "SELECT first_event, seed, leaves, batch_id FROM epcis_anchor WHERE first_event <= ? ORDER BY first_event DESC LIMIT 1",
-                        event.id())
-                .list(
-                        session,
-                        row -> new Anchor(
-                                row.getLong(1),
-                                new EventCommitments(row.getString(2)),
-                                Hash.split(row.getString(3)),
-                                row.getString(4)))
-                .getFirst());
+        EpcisAnchorRepository.Anchor anchor =
+                unitOfWork.inTransaction(() -> epcisAnchorRepository.anchorOf(event.id()));
         int index = Math.toIntExact(event.id() - anchor.firstEvent());
         JsonObjectBuilder proof = JsonFactory.object()
                 .add("body", event.kept().text())

@@ -11,7 +11,6 @@ import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -30,6 +29,11 @@ class RunningCaptures implements EpcisTask {
     private final SendingWaves waves;
     private final CaptureEndings endings;
     private final PartnerStorage storage;
+    private final CaptureJobRepository captureJobRepository;
+    private final CaptureQueries captureQueries;
+    private final EpcisAnchorRepository epcisAnchorRepository;
+    private final OpenEventRepository openEventRepository;
+    private final EpcisEventRepository epcisEventRepository;
 
     @Inject
     RunningCaptures(
@@ -38,13 +42,23 @@ class RunningCaptures implements EpcisTask {
             PlanningSteps planning,
             SendingWaves waves,
             CaptureEndings endings,
-            PartnerStorage storage) {
+            PartnerStorage storage,
+            CaptureJobRepository captureJobRepository,
+            CaptureQueries captureQueries,
+            EpcisAnchorRepository epcisAnchorRepository,
+            OpenEventRepository openEventRepository,
+            EpcisEventRepository epcisEventRepository) {
         this.unitOfWork = unitOfWork;
         this.senders = senders;
         this.planning = planning;
         this.waves = waves;
         this.endings = endings;
         this.storage = storage;
+        this.captureJobRepository = captureJobRepository;
+        this.captureQueries = captureQueries;
+        this.epcisAnchorRepository = epcisAnchorRepository;
+        this.openEventRepository = openEventRepository;
+        this.epcisEventRepository = epcisEventRepository;
     }
 
     @Override
@@ -54,7 +68,7 @@ class RunningCaptures implements EpcisTask {
 
     @Override
     public Progress advance(OrganisationId organisation) {
-        Optional<OpenCapture> oldest = unitOfWork.readDatabaseOf(organisation, OpenCapture::oldest);
+        Optional<OpenCapture> oldest = unitOfWork.readDatabaseOf(organisation, captureJobRepository::oldestOpen);
         if (oldest.isEmpty()) {
             return Progress.IDLE;
         }
@@ -65,8 +79,8 @@ class RunningCaptures implements EpcisTask {
         } catch (OpenCapture.Overtaken e) {
             return Progress.IDLE;
         } catch (RuntimeException e) {
-            unitOfWork.inOwnDatabase(session -> {
-                capture.rows(session).set("failures = failures + 1");
+            unitOfWork.inTransaction(() -> {
+                capture.rows().set("failures = failures + 1");
                 return true;
             });
             throw e;
@@ -89,8 +103,7 @@ class RunningCaptures implements EpcisTask {
         }
         boolean stopped = capture.givenUp
                 || (capture.allOrNothing
-                        && unitOfWork.inOwnDatabase(
-                                session -> capture.rows(session).hasErrors()));
+                        && unitOfWork.inTransaction(() -> capture.rows().hasErrors()));
         if (stopped || !waves.sendNext(capture)) {
             try (Slots.Slot memory = awaitMemory(capture)) {
                 finish(capture, stopped);
@@ -101,15 +114,15 @@ class RunningCaptures implements EpcisTask {
 
     /** For a stage that loads all events of the capture. */
     private Slots.Slot awaitMemory(OpenCapture capture) {
-        long bytes = unitOfWork.inOwnDatabase(session -> capture.rows(session).pendingBytes());
+        long bytes = unitOfWork.inTransaction(() -> capture.rows().pendingBytes());
         return ReadingMemory.await(bytes * CapturingEvents.HEAP_BYTES_PER_BYTE);
     }
 
     private void finish(OpenCapture capture, boolean stopped) {
         List<EventFault> ofPositions = stopped
                 ? List.of()
-                : planning.addWaypoints(unitOfWork.inOwnDatabase(
-                        session -> capture.rows(session).withPositions()));
+                : planning.addWaypoints(
+                        unitOfWork.inTransaction(() -> capture.rows().withPositions()));
         capture.change(unitOfWork, rows -> {
             rows.replaceNotes(ofPositions, unitOfWork.now());
             store(capture, rows, stopped);
@@ -118,13 +131,14 @@ class RunningCaptures implements EpcisTask {
     }
 
     private void plan(OpenCapture capture) {
-        ArrivedEvents arrived = unitOfWork.inOwnDatabase(session -> new ArrivedEvents(capture.rows(session)));
+        ArrivedEvents arrived = unitOfWork.inTransaction(
+                () -> new ArrivedEvents(captureQueries, openEventRepository, epcisEventRepository, capture.rows()));
         StepPlan plan = planning.plan(arrived.toRun, arrived.backlog, capture.allOrNothing);
         long now = unitOfWork.now();
         capture.change(unitOfWork, rows -> {
             if (plan.adoptedBatches().isEmpty()) {
                 rows.addSteps(plan.steps());
-                rows.drop(Sql.of("place IN (?)", arrived.repeated));
+                CaptureJobRepository.dropRepeated(rows, arrived);
                 rows.markStoredBefore(arrived.waiting);
                 rows.refuse(arrived.errors, now);
                 rows.hold(plan.holds(), now);
@@ -156,7 +170,7 @@ class RunningCaptures implements EpcisTask {
                                     "Something broke on our side. Send the document again, and tell the operators if this happens twice.")),
                     now);
         }
-        CaptureResult result = new CaptureResult(capture, rows, now);
+        CaptureResult result = new CaptureResult(openEventRepository, capture, rows, now);
         if (stopped) {
             result.rollBack();
         }
@@ -171,21 +185,12 @@ class RunningCaptures implements EpcisTask {
     }
 
     private void append(OpenCapture capture, EpcisCaptureRepository rows, List<KeptEvent> all, long now) {
-        long first = new EpcisEventRepository(rows.session())
-                .append(
-                        all.stream()
-                                .map(event -> new EpcisEventRepository.NewEvent(event, 0))
-                                .toList(),
-                        now);
+        long first = epcisEventRepository.append(
+                all.stream()
+                        .map(event -> new EpcisEventRepository.NewEvent(event, 0))
+                        .toList(),
+                now);
         EventCommitments commitments = new EventCommitments(unitOfWork.newId());
-        Sql.of(
-                        "INSERT INTO epcis_anchor (first_event, capture, account_id, seed, leaves) VALUES (?)",
-                        List.of(
-                                first,
-                                capture.id,
-                                capture.account,
-                                commitments.seed(),
-                                Hash.joined(commitments.leaves(all))))
-                .execute(rows.session());
+        epcisAnchorRepository.insert(first, capture, commitments, all);
     }
 }

@@ -25,26 +25,32 @@ class SendingWaves {
     /** The chain refuses a submission as a whole; at the next try the rules know which of its events is the cause. */
     private static final int TRIES_MAX = 3;
 
-    /** @param decided whether it is refused, or final and in the read model */
-    private record Sent(long submission, int sending, boolean decided, String refusal) {}
-
     private final UnitOfWork unitOfWork;
     private final Databases databases;
     private final RecordingSteps recording;
     private final Outbox outbox;
+    private final CaptureJobRepository captureJobRepository;
+    private final CapturedEntryRepository.Factory capturedEntryRepositoryFactory;
 
     @Inject
-    SendingWaves(UnitOfWork unitOfWork, Databases databases, RecordingSteps recording, Outbox outbox) {
+    SendingWaves(
+            UnitOfWork unitOfWork,
+            Databases databases,
+            RecordingSteps recording,
+            Outbox outbox,
+            CaptureJobRepository captureJobRepository,
+            CapturedEntryRepository.Factory capturedEntryRepositoryFactory) {
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.recording = recording;
         this.outbox = outbox;
+        this.captureJobRepository = captureJobRepository;
+        this.capturedEntryRepositoryFactory = capturedEntryRepositoryFactory;
     }
 
     /** False when no step is left. */
     boolean sendNext(OpenCapture capture) {
-        List<EventStep> wave =
-                unitOfWork.inOwnDatabase(session -> capture.rows(session).nextWave());
+        List<EventStep> wave = unitOfWork.inTransaction(() -> capture.rows().nextWave());
         for (List<EventStep> group :
                 recording.groups(wave).stream().limit(GROUPS_PER_TURN_MAX).toList()) {
             if (!send(capture, group) && capture.allOrNothing) {
@@ -56,25 +62,19 @@ class SendingWaves {
 
     private boolean send(OpenCapture capture, List<EventStep> group) {
         // no marker is needed: what the use cases write before their submissions can be repeated
-        try (LateCommit late = databases.commitLate(unitOfWork.user().organisation(), session -> {})) {
+        try (LateCommit late = databases.commitLate(unitOfWork.user().organisation(), () -> {})) {
             RecordingSteps.Attempt attempt = recording.record(group);
             if (attempt.submissions().isEmpty() && attempt.holds().isEmpty()) {
                 throw new IllegalStateException("event " + group.getFirst().place() + " of " + capture.id
                         + " was neither recorded nor refused");
             }
-            late.commit(session -> {
-                EpcisCaptureRepository rows = capture.claim(session);
+            late.commit(() -> {
+                EpcisCaptureRepository rows = capture.claim();
                 rows.hold(attempt.holds(), unitOfWork.now());
                 rows.warn(attempt.warnings(), unitOfWork.now());
                 if (attempt.holds().isEmpty()) {
                     rows.setSteps(group, "state = 'SENT', tries = tries + 1, sending = ?", capture.revision());
-                    Sql.insert(
-                            session,
-                            "INSERT INTO epcis_submission (outbox_id, capture, sending)",
-                            attempt.submissions().stream()
-                                    .map(id -> List.of(id, capture.number, capture.revision()))
-                                    .toList(),
-                            "");
+                    captureJobRepository.insertSubmissions(attempt.submissions(), capture);
                 }
             });
             capture.committed();
@@ -84,34 +84,28 @@ class SendingWaves {
 
     /** Idle when nothing is on its way. */
     EpcisTask.Progress settle(OpenCapture capture) {
-        List<Sent> all = databases.read(
-                unitOfWork.user().organisation(),
-                session -> Sql.of(
-                                "SELECT o.id, s.sending, o.state = 'REFUSED' OR o.state = 'FINAL' AND o.height <= (SELECT height FROM rm_cursor), IF(o.state = 'REFUSED', CONCAT_WS(', ', o.reason, o.detail), '') FROM epcis_submission s JOIN outbox o ON o.id = s.outbox_id WHERE s.capture = ?",
-                                capture.number)
-                        .list(
-                                session,
-                                row -> new Sent(row.getLong(1), row.getInt(2), row.getBoolean(3), row.getString(4))));
-        if (!all.stream().allMatch(Sent::decided)) {
+        List<CaptureJobRepository.Sent> all =
+                databases.readOnly(unitOfWork.user().organisation(), () -> captureJobRepository.submissionsOf(capture));
+        if (!all.stream().allMatch(CaptureJobRepository.Sent::decided)) {
             return EpcisTask.Progress.WAITS_FOR_CHAIN;
         }
         all.stream()
-                .collect(Collectors.groupingBy(Sent::sending))
+                .collect(Collectors.groupingBy(CaptureJobRepository.Sent::sending))
                 .values()
                 .forEach(together -> settleGroup(capture, together));
         return all.isEmpty() ? EpcisTask.Progress.IDLE : EpcisTask.Progress.ADVANCED;
     }
 
-    private void settleGroup(OpenCapture capture, List<Sent> together) {
+    private void settleGroup(OpenCapture capture, List<CaptureJobRepository.Sent> together) {
         Sql isSent =
                 Sql.of("state = 'SENT' AND sending = ?", together.getFirst().sending());
-        List<Long> submissions = together.stream().map(Sent::submission).toList();
-        List<EventStep> steps =
-                unitOfWork.inOwnDatabase(session -> capture.rows(session).steps(isSent));
-        Map<String, Long> entries =
-                unitOfWork.inOwnDatabase(session -> new CapturedEntryRepository(session, outbox).of(submissions));
+        List<Long> submissions =
+                together.stream().map(CaptureJobRepository.Sent::submission).toList();
+        List<EventStep> steps = unitOfWork.inTransaction(() -> capture.rows().steps(isSent));
+        Map<String, Long> entries = unitOfWork.inTransaction(
+                () -> capturedEntryRepositoryFactory.create(outbox).of(submissions));
         String refusal = together.stream()
-                .map(Sent::refusal)
+                .map(CaptureJobRepository.Sent::refusal)
                 .filter(why -> !why.isEmpty())
                 .findFirst()
                 .orElse("");
@@ -119,7 +113,7 @@ class SendingWaves {
         capture.change(unitOfWork, rows -> {
             List<String> keys = rows.keys(done);
             boolean sole = steps.size() == 1 && keys.size() == 1 && submissions.size() == 1;
-            CapturedEntryRepository captured = new CapturedEntryRepository(rows.session(), outbox);
+            CapturedEntryRepository captured = capturedEntryRepositoryFactory.create(outbox);
             captured.settle(submissions, entries, sole ? keys.getFirst() : "");
             captured.share(sole ? List.of() : keys, submissions, unitOfWork.now());
             rows.setSteps(done, "state = 'DONE'");

@@ -17,6 +17,7 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -29,7 +30,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.hibernate.Session;
 
 /** Makes events of an organisation's records when somebody asks for events, so that those who never do pay nothing. */
 @ApplicationScoped
@@ -38,7 +38,7 @@ public class FollowingRecords implements EpcisTask {
     public static final String IS_BEHIND =
             "(SELECT last_leaf FROM epcis_counter) < GREATEST((SELECT COALESCE(MAX(leaf_index), 0) FROM rm_event), (SELECT COALESCE(MAX(leaf_index), 0) FROM rm_stock_event), (SELECT COALESCE(MAX(GREATEST(leaf_index, lifted_leaf)), 0) FROM rm_recall))";
 
-    private static final int ENTRIES_AT_ONCE_MAX = 200;
+    static final int ENTRIES_AT_ONCE_MAX = 200;
     private static final int ITEMS_AT_ONCE_MAX = 20_000;
     private static final int PORTIONS_PER_REQUEST_MAX = 10;
 
@@ -54,6 +54,11 @@ public class FollowingRecords implements EpcisTask {
     private final Outbox outbox;
     private final WorkRunner runner;
     private final RevealingCodes revealing;
+    private final EpcisHistoryQueries epcisHistoryQueries;
+    private final RecordedEntryQueries.Factory recordedEntryQueriesFactory;
+    private final CapturedEntryRepository.Factory capturedEntryRepositoryFactory;
+    private final EpcisEventRepository epcisEventRepository;
+    private final ItemHistoryQueries itemHistoryQueries;
 
     @Inject
     FollowingRecords(
@@ -62,13 +67,23 @@ public class FollowingRecords implements EpcisTask {
             CodeLookup codeLookup,
             Outbox outbox,
             WorkRunner runner,
-            RevealingCodes revealing) {
+            RevealingCodes revealing,
+            EpcisHistoryQueries epcisHistoryQueries,
+            RecordedEntryQueries.Factory recordedEntryQueriesFactory,
+            CapturedEntryRepository.Factory capturedEntryRepositoryFactory,
+            EpcisEventRepository epcisEventRepository,
+            ItemHistoryQueries itemHistoryQueries) {
         this.revealing = revealing;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.codeLookup = codeLookup;
         this.outbox = outbox;
         this.runner = runner;
+        this.epcisHistoryQueries = epcisHistoryQueries;
+        this.recordedEntryQueriesFactory = recordedEntryQueriesFactory;
+        this.capturedEntryRepositoryFactory = capturedEntryRepositoryFactory;
+        this.epcisEventRepository = epcisEventRepository;
+        this.itemHistoryQueries = itemHistoryQueries;
     }
 
     /** True when each record is an event; otherwise the rest is done in the background. */
@@ -101,26 +116,25 @@ public class FollowingRecords implements EpcisTask {
 
     /** Does one portion; true if it was the last. */
     private boolean follow(OrganisationId organisation) {
-        long after = unitOfWork.readDatabaseOf(organisation, Sql.of("SELECT last_leaf FROM epcis_counter")::number);
-        List<Long> leaves = unitOfWork.readDatabaseOf(organisation, session -> leaves(session, after));
+        long after = unitOfWork.readDatabaseOf(organisation, () -> epcisEventRepository.lastLeaf());
+        List<Long> leaves = unitOfWork.readDatabaseOf(organisation, () -> epcisHistoryQueries.leavesAfter(after));
         if (leaves.isEmpty()) {
             return true;
         }
         Set<String> own = Set.copyOf(organisations.partyIds(organisation));
-        Portion portion = unitOfWork.inDatabaseOf(organisation, session -> read(session, own, after));
+        Portion portion = unitOfWork.inDatabaseOf(organisation, () -> read(own, after));
         Map<String, RevealedCodes> revealed = reveal(organisation, portion);
         portion.entries().forEach(entry -> addSerials(entry, revealed));
         List<EpcisEventRepository.NewEvent> events = portion.entries().stream()
                 .map(entry -> new EpcisEventRepository.NewEvent(entry.event(codeLookup, revealed), entry.head.leaf()))
                 .toList();
-        long reached = unitOfWork.inDatabaseOf(organisation, session -> {
-            long stored =
-                    Sql.of("SELECT last_leaf FROM epcis_counter FOR UPDATE").number(session);
+        long reached = unitOfWork.inDatabaseOf(organisation, () -> {
+            long stored = epcisEventRepository.lockLastLeaf();
             if (stored != after) {
                 return stored;
             }
-            Sql.of("UPDATE epcis_counter SET last_leaf = ?", portion.last()).execute(session);
-            new EpcisEventRepository(session).append(events, unitOfWork.now());
+            epcisHistoryQueries.setLastLeaf(portion.last());
+            epcisEventRepository.append(events, unitOfWork.now());
             return portion.last();
         });
         return leaves.size() < ENTRIES_AT_ONCE_MAX && reached >= leaves.getLast();
@@ -143,26 +157,23 @@ public class FollowingRecords implements EpcisTask {
                         .filter(RevealedCodes::isAdopted)
                         .ifPresent(codes -> entry.adoptedEpcs.putAll(unitOfWork.readDatabaseOf(
                                 codes.batch().brand(),
-                                session -> IntStream.rangeClosed(range.first(), range.last())
+                                () -> IntStream.rangeClosed(range.first(), range.last())
                                         .boxed()
                                         .collect(Collectors.toMap(
                                                 index -> new ItemName(range.ref(), index),
-                                                index -> codes.serial(session, index)
+                                                index -> codes.serial(index)
                                                         .orElseThrow()
                                                         .uri(Epc.HOST)))))));
     }
 
-    private static List<Long> leaves(Session session, long after) {
-        return RecordedEntryQueries.after(after, ENTRIES_AT_ONCE_MAX).list(session, row -> row.getLong(1));
-    }
-
     /** It asks for the entries again, because the read model may have been emptied for a rebuild since. */
-    private Portion read(Session session, Set<String> own, long after) {
-        List<Long> leaves = leaves(session, after);
-        RecordedEntryQueries reader = new RecordedEntryQueries(
-                session,
+    private Portion read(Set<String> own, long after) {
+        List<Long> leaves = epcisHistoryQueries.leavesAfter(after);
+        RecordedEntryQueries reader = recordedEntryQueriesFactory.create(
                 own,
-                new CapturedEntryRepository(session, outbox).between(after + 1, leaves.isEmpty() ? after : leaves.getLast()));
+                capturedEntryRepositoryFactory
+                        .create(outbox)
+                        .between(after + 1, leaves.isEmpty() ? after : leaves.getLast()));
         List<RecordedEntry> entries = new ArrayList<>();
         long last = after;
         int items = 0;
@@ -184,14 +195,7 @@ public class FollowingRecords implements EpcisTask {
                 .filter(item -> link.startsWith(PrintedSerial.URN)
                         || item.gtin().value().equals(Epc.part(link, "01")))
                 .map(item -> unitOfWork.readDatabaseOf(
-                        organisation,
-                        Sql.of(
-                                "SELECT leaf_index FROM rm_event FORCE INDEX (rm_event_span) WHERE ref = ? AND (span_level = 0 AND first_index = ? OR span_level > 0) AND ? BETWEEN first_index AND last_index AND via_unit = '' UNION SELECT leaf_index FROM rm_recall WHERE scope IN ('items', 'batch') AND target = ? AND ? BETWEEN first_index AND last_index",
-                                item.ref(),
-                                item.index(),
-                                item.index(),
-                                item.ref(),
-                                item.index())::texts))
+                        organisation, () -> itemHistoryQueries.leavesOfItem(item.ref(), item.index())))
                 .orElse(List.of());
     }
 }

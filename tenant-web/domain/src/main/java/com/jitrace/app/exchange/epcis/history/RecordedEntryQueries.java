@@ -11,9 +11,11 @@ import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.StockEvent;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.net.URLEncoder;
@@ -32,7 +34,12 @@ import org.hibernate.Session;
  * @param own its parties
  * @param captured the names of entries that have their events already
  */
-record RecordedEntryQueries(Session session, Set<String> own, Set<String> captured) {
+record RecordedEntryQueries(
+        DespatchRepository despatchRepository,
+        ItemEventRepository itemEventRepository,
+        Session session,
+        Set<String> own,
+        Set<String> captured) {
     /** The log indices of the next entries about goods. */
     static Sql after(long leaf, int rowsMax) {
         return Sql.of(
@@ -55,11 +62,10 @@ record RecordedEntryQueries(Session session, Set<String> own, Set<String> captur
     }
 
     List<RecordedEntry> read(long leaf) {
-        List<ItemEvent> steps = new ItemEventRepository(session)
-                .after(
-                        new ItemEvent.Id(leaf, -1),
-                        Math.toIntExact(Sql.of("SELECT COUNT(*) FROM rm_event WHERE leaf_index = ?", leaf)
-                                .number(session)));
+        List<ItemEvent> steps = itemEventRepository.after(
+                new ItemEvent.Id(leaf, -1),
+                Math.toIntExact(Sql.of("SELECT COUNT(*) FROM rm_event WHERE leaf_index = ?", leaf)
+                        .number(session)));
         // a partial lift ends the whole flag, and sets a new one for the rest
         Stream<Optional<RecordedEntry>> found = steps.isEmpty()
                 ? Stream.of(
@@ -258,7 +264,7 @@ record RecordedEntryQueries(Session session, Set<String> own, Set<String> captur
     }
 
     private void addNumbers(RecordedEntry entry, String name) {
-        new DespatchRepository(session)
+        despatchRepository
                 .adviceOf(name)
                 .filter(DespatchAdvice::hasNumber)
                 .ifPresent(advice -> entry.fields.add(
@@ -325,5 +331,24 @@ record RecordedEntryQueries(Session session, Set<String> own, Set<String> captur
 
     private static String escaped(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Holds what each {@link RecordedEntryQueries} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final DespatchRepository despatchRepository;
+        private final ItemEventRepository itemEventRepository;
+        private final Session session;
+
+        @Inject
+        Factory(DespatchRepository despatchRepository, ItemEventRepository itemEventRepository, Session session) {
+            this.despatchRepository = despatchRepository;
+            this.itemEventRepository = itemEventRepository;
+            this.session = session;
+        }
+
+        RecordedEntryQueries create(Set<String> own, Set<String> captured) {
+            return new RecordedEntryQueries(despatchRepository, itemEventRepository, session, own, captured);
+        }
     }
 }

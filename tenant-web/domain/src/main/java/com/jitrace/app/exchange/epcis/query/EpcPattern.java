@@ -2,8 +2,6 @@ package com.jitrace.app.exchange.epcis.query;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.Vocabulary;
-import com.jitrace.app.exchange.epcis.store.IndexedField;
-import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,13 +48,5 @@ record EpcPattern(String start, boolean open, Optional<Pattern> shape) {
                 ? comparable.startsWith(start)
                         && shape.map(one -> one.matcher(comparable).lookingAt()).orElse(true)
                 : comparable.equals(start);
-    }
-
-    /** A condition on the index that finds at least all that match. */
-    Sql condition(IndexedField field) {
-        String term = field.term(start);
-        return open
-                ? Sql.of("term >= ? AND term < ?", term, term + Character.toString(Character.MAX_CODE_POINT))
-                : Sql.of("term = ?", term);
     }
 }

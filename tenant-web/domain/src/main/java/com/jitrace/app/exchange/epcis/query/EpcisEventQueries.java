@@ -3,6 +3,8 @@ package com.jitrace.app.exchange.epcis.query;
 import com.jitrace.app.exchange.epcis.format.DocumentWriter;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +28,18 @@ final class EpcisEventQueries {
     /** @param characters 0 when the index shows that it does not match */
     private record Candidate(long id, long eventTime, int characters) {}
 
-    private final Session session;
     private final EventQuery query;
     private final Sql source;
     private final String id;
     private final Sql hasTerms;
     private final List<Sql> conditions;
+    private final Session session;
+    private final EpcisEventRepository epcisEventRepository;
 
-    EpcisEventQueries(Session session, EventQuery query) {
+    EpcisEventQueries(EpcisEventRepository epcisEventRepository, Session session, EventQuery query) {
+        this.epcisEventRepository = epcisEventRepository;
         this.session = session;
+
         this.query = query;
         conditions = new ArrayList<>(query.conditions);
         Optional<EventQuery.Narrowing> rare = query.narrowings.stream()
@@ -69,9 +74,9 @@ final class EpcisEventQueries {
                                                 "(SELECT 1 FROM epcis_term o WHERE o.event = e.id AND ? LIMIT 1)",
                                                 one.condition())))
                         .toList());
-        EpcisEventRepository store = new EpcisEventRepository(session);
-        query.recordedFrom.ifPresent(at -> conditions.add(Sql.of(id + " > ?", store.lastBefore(at))));
-        query.recordedBefore.ifPresent(at -> conditions.add(Sql.of(id + " <= ?", store.lastBefore(at))));
+
+        query.recordedFrom.ifPresent(at -> conditions.add(Sql.of(id + " > ?", epcisEventRepository.lastBefore(at))));
+        query.recordedBefore.ifPresent(at -> conditions.add(Sql.of(id + " <= ?", epcisEventRepository.lastBefore(at))));
     }
 
     private static String index(EventQuery query) {
@@ -96,15 +101,15 @@ final class EpcisEventQueries {
             if (candidates.isEmpty()) {
                 return new EventPage(found, Optional.empty());
             }
-            Map<Long, EpcisEventRepository.Row> rows = new EpcisEventRepository(session)
-                            .where(Sql.of(
-                                    "id IN (?)",
-                                    candidates.stream()
-                                            .filter(one -> one.characters() > 0)
-                                            .map(Candidate::id)
-                                            .toList()))
-                            .stream()
-                            .collect(Collectors.toMap(EpcisEventRepository.Row::id, row -> row));
+            Map<Long, EpcisEventRepository.Row> rows = epcisEventRepository
+                    .where(Sql.of(
+                            "id IN (?)",
+                            candidates.stream()
+                                    .filter(one -> one.characters() > 0)
+                                    .map(Candidate::id)
+                                    .toList()))
+                    .stream()
+                    .collect(Collectors.toMap(EpcisEventRepository.Row::id, row -> row));
             for (Candidate one : candidates) {
                 if (at.given() >= query.countLimit.orElse(Integer.MAX_VALUE)) {
                     return new EventPage(found, Optional.empty());
@@ -156,5 +161,22 @@ final class EpcisEventQueries {
             characters += next.get(fitting).characters();
         }
         return next.subList(0, fitting);
+    }
+
+    /** Holds what each {@link EpcisEventQueries} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final EpcisEventRepository epcisEventRepository;
+        private final Session session;
+
+        @Inject
+        Factory(EpcisEventRepository epcisEventRepository, Session session) {
+            this.epcisEventRepository = epcisEventRepository;
+            this.session = session;
+        }
+
+        EpcisEventQueries create(EventQuery query) {
+            return new EpcisEventQueries(epcisEventRepository, session, query);
+        }
     }
 }

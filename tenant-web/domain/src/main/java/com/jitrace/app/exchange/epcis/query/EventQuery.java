@@ -183,9 +183,10 @@ public final class EventQuery {
                 || countedEntries.contains(event.word("jitrace:countedEntry")));
         field.index().ifPresent(index -> {
             List<Sql> terms = Stream.concat(
-                            patterns.stream().map(pattern -> pattern.condition(index)),
+                            patterns.stream().map(pattern -> EpcisFilterQueries.condition(pattern, index)),
                             countedEntries.stream()
-                                    .map(leaf -> EpcPattern.exactly(leaf).condition(IndexedField.COUNTED_ENTRY)))
+                                    .map(leaf -> EpcisFilterQueries.condition(
+                                            EpcPattern.exactly(leaf), IndexedField.COUNTED_ENTRY)))
                     .toList();
             narrowings.add(new Narrowing(
                     Sql.joined(" OR ", terms),

@@ -10,6 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import java.util.List;
+import org.hibernate.Session;
 
 /** Keeps the named queries of the signed-in user's organisation. Its methods throw {@link EpcisProblem}. */
 @ApplicationScoped
@@ -20,10 +21,12 @@ public class NamingQueries {
     public record NamedQuery(String name, JsonObject definition) {}
 
     private final UnitOfWork unitOfWork;
+    private final Session session;
 
     @Inject
-    NamingQueries(UnitOfWork unitOfWork) {
+    NamingQueries(UnitOfWork unitOfWork, Session session) {
         this.unitOfWork = unitOfWork;
+        this.session = session;
     }
 
     public NamedQuery save(String name, JsonObject definition) {
@@ -31,7 +34,7 @@ public class NamingQueries {
             throw EventQuery.wrong("The name of a query has 1 to 100 letters, digits, dots, hyphens and underscores.");
         }
         EventQuery unused = new EventQuery(EventQuery.parameters(definition), link -> List.of());
-        return unitOfWork.inOwnDatabase(session -> {
+        return unitOfWork.inTransaction(() -> {
             List<String> names =
                     Sql.of("SELECT name FROM epcis_query FOR UPDATE").texts(session);
             if (names.contains(name) || names.size() >= QUERIES_MAX) {
@@ -58,7 +61,7 @@ public class NamingQueries {
     }
 
     private List<NamedQuery> where(Sql condition) {
-        return unitOfWork.inOwnDatabase(session -> Sql.of(
+        return unitOfWork.inTransaction(() -> Sql.of(
                         "SELECT name, definition FROM epcis_query WHERE ? ORDER BY name", condition)
                 .list(session, row -> new NamedQuery(row.getString(1), JsonFactory.read(row.getString(2)))));
     }
@@ -66,7 +69,7 @@ public class NamingQueries {
     /** Refused while it has subscriptions, which only administrators end. */
     public void delete(String name) {
         String known = named(name).name();
-        unitOfWork.inOwnDatabase(session -> {
+        unitOfWork.inTransaction(() -> {
             Sql.of("DELETE FROM epcis_query WHERE name = ?", known).execute(session);
             if (Sql.of("SELECT COUNT(*) FROM epcis_subscription WHERE query_name = ?", known)
                             .number(session)

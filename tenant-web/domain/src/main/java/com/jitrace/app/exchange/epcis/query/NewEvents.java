@@ -23,11 +23,19 @@ public class NewEvents {
 
     private final Databases databases;
     private final FollowingRecords records;
+    private final EpcisEventQueries.Factory epcisEventQueriesFactory;
+    private final EpcisEventRepository epcisEventRepository;
 
     @Inject
-    NewEvents(Databases databases, FollowingRecords records) {
+    NewEvents(
+            Databases databases,
+            FollowingRecords records,
+            EpcisEventQueries.Factory epcisEventQueriesFactory,
+            EpcisEventRepository epcisEventRepository) {
         this.databases = databases;
         this.records = records;
+        this.epcisEventQueriesFactory = epcisEventQueriesFactory;
+        this.epcisEventRepository = epcisEventRepository;
     }
 
     /** In the order of recording, whatever order and count the query asks for. */
@@ -37,9 +45,10 @@ public class NewEvents {
         inOrder.keySet().removeAll(Set.of("eventCountLimit", "maxEventCount"));
         inOrder.putAll(Map.of("orderBy", List.of("recordTime"), "orderDirection", List.of("ASC")));
         EventQuery query = new EventQuery(inOrder, link -> records.entriesOf(organisation, link));
-        return databases.read(organisation, session -> {
-            long newest = new EpcisEventRepository(session).lastId();
-            EventPage page = new EpcisEventQueries(session, query)
+        return databases.readOnly(organisation, () -> {
+            long newest = epcisEventRepository.lastId();
+            EventPage page = epcisEventQueriesFactory
+                    .create(query)
                     .page(new PageToken(cursor, 0, newest, 0), QueryingEvents.PAGE_EVENTS_MAX);
             return new Found(
                     page.events(),

@@ -9,16 +9,13 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Answers queries over the events of the signed-in user's organisation. Only administrators search, because events list codes. */
 @ApplicationScoped
@@ -30,12 +27,24 @@ public class QueryingEvents {
     private final UnitOfWork unitOfWork;
     private final FollowingRecords records;
     private final Team team;
+    private final EpcisEventQueries.Factory epcisEventQueriesFactory;
+    private final EpcisFilterQueries epcisFilterQueries;
+    private final EpcisEventRepository epcisEventRepository;
 
     @Inject
-    QueryingEvents(UnitOfWork unitOfWork, FollowingRecords records, Team team) {
+    QueryingEvents(
+            UnitOfWork unitOfWork,
+            FollowingRecords records,
+            Team team,
+            EpcisEventQueries.Factory epcisEventQueriesFactory,
+            EpcisFilterQueries epcisFilterQueries,
+            EpcisEventRepository epcisEventRepository) {
         this.unitOfWork = unitOfWork;
         this.records = records;
         this.team = team;
+        this.epcisEventQueriesFactory = epcisEventQueriesFactory;
+        this.epcisFilterQueries = epcisFilterQueries;
+        this.epcisEventRepository = epcisEventRepository;
     }
 
     /**
@@ -49,10 +58,10 @@ public class QueryingEvents {
         if (token.isEmpty()) {
             requireCurrent();
         }
-        return unitOfWork.readDatabaseOf(self, session -> {
-            EpcisEventQueries search = new EpcisEventQueries(session, query);
+        return unitOfWork.readDatabaseOf(self, () -> {
+            EpcisEventQueries search = epcisEventQueriesFactory.create(query);
             PageToken start =
-                    token.isEmpty() ? new PageToken(0, 0, new EpcisEventRepository(session).lastId(), 0) : PageToken.read(token);
+                    token.isEmpty() ? new PageToken(0, 0, epcisEventRepository.lastId(), 0) : PageToken.read(token);
             if (token.isEmpty()) {
                 query.countMax.ifPresent(limit -> requireAtMost(search, start, limit));
             }
@@ -92,7 +101,7 @@ public class QueryingEvents {
 
     /** The same for the answer to the capture that has brought this event, which needs no administrator. */
     public List<DocumentWriter.Dated> justCaptured(String eventId) {
-        return unitOfWork.inOwnDatabase(session -> new EpcisEventRepository(session).withId(eventId)).stream()
+        return unitOfWork.inTransaction(() -> epcisEventRepository.withId(eventId)).stream()
                 .map(EpcisEventRepository.Row::dated)
                 .toList();
     }
@@ -100,23 +109,15 @@ public class QueryingEvents {
     /** The values that occur in a field, ascending behind {@code after}. */
     public List<String> values(IndexedField field, String after, int rowsMax) {
         requireCurrent();
-        return unitOfWork.inOwnDatabase(session -> {
+        return unitOfWork.inTransaction(() -> {
             List<String> found = new ArrayList<>();
             // one step in the index for each value, however many events have it
-            List<String> next = nextValue(session, field, after);
+            List<String> next = epcisFilterQueries.nextValue(field, after);
             while (!next.isEmpty() && found.size() < rowsMax) {
                 found.addAll(next);
-                next = nextValue(session, field, next.getFirst());
+                next = epcisFilterQueries.nextValue(field, next.getFirst());
             }
             return found;
         });
-    }
-
-    private static List<String> nextValue(Session session, IndexedField field, String after) {
-        return Sql.of(
-                        "SELECT term FROM epcis_term WHERE term > ? AND ? ORDER BY term LIMIT 1",
-                        field.term(after),
-                        EpcPattern.any().condition(field))
-                .list(session, row -> field.value(new String(row.getBytes(1), StandardCharsets.UTF_8)));
     }
 }

@@ -35,13 +35,20 @@ class AdoptingEventSerials {
     private final AdoptingSerials adopting;
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
+    private final MovementRoles movementRoles;
 
     @Inject
-    AdoptingEventSerials(UnitOfWork unitOfWork, AdoptingSerials adopting, CodeLookup codeLookup, ReadModelQueries readModelQueries) {
+    AdoptingEventSerials(
+            UnitOfWork unitOfWork,
+            AdoptingSerials adopting,
+            CodeLookup codeLookup,
+            ReadModelQueries readModelQueries,
+            MovementRoles movementRoles) {
         this.unitOfWork = unitOfWork;
         this.adopting = adopting;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
+        this.movementRoles = movementRoles;
     }
 
     void adopt(Map<Integer, KeptEvent> events, DocumentOutline outline, MappingContext context) {
@@ -75,7 +82,7 @@ class AdoptingEventSerials {
                     "epcis.code-not-issued",
                     epcs.getFirst()
                             + " is not adopted. Adopt it first, or permit serials by EPCIS under Codes, Own serials."));
-        } else if (!MovementRoles.allow(unitOfWork, Act.RELEASE)) {
+        } else if (!movementRoles.allow(unitOfWork, Act.RELEASE)) {
             return Optional.of(
                     new EventFault(0, "epcis.not-allowed", "Your account may not record the step 'release'."));
         }
@@ -110,7 +117,7 @@ class AdoptingEventSerials {
     boolean isIssued(String ref) {
         return codeLookup
                 .findBatch(ref)
-                .flatMap(batch -> unitOfWork.readDatabaseOf(batch.brand(), session -> readModelQueries.batch(session, ref)))
+                .flatMap(batch -> unitOfWork.readDatabaseOf(batch.brand(), () -> readModelQueries.batch(ref)))
                 .isPresent();
     }
 }

@@ -1,7 +1,8 @@
 package com.jitrace.app.exchange.epcis.step;
 
-import com.jitrace.app.goods.adoption.AdoptedSerials;
+import com.jitrace.app.goods.adoption.AdoptionQueries;
 import com.jitrace.app.goods.adoption.SerialPermit;
+import com.jitrace.app.goods.adoption.SerialPermitRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import java.util.HashMap;
@@ -18,11 +19,17 @@ import java.util.Set;
  * @param prefixes the brands' GS1 company prefixes
  */
 record BrandSerials(Map<String, SerialPermit> permits, Set<String> adopting, Set<String> prefixes) {
-    static BrandSerials read(Databases databases, List<Organisation> brands) {
+    static BrandSerials read(
+            AdoptionQueries adoptionQueries,
+            SerialPermitRepository serialPermitRepository,
+            Databases databases,
+            List<Organisation> brands) {
         BrandSerials all = new BrandSerials(new HashMap<>(), new HashSet<>(), new HashSet<>());
         for (Organisation brand : brands) {
-            databases.read(brand.id(), SerialPermit::all).forEach(permit -> all.permits.put(permit.gtin(), permit));
-            all.adopting.addAll(databases.read(brand.id(), AdoptedSerials::gtins));
+            databases
+                    .readOnly(brand.id(), serialPermitRepository::all)
+                    .forEach(permit -> all.permits.put(permit.gtin(), permit));
+            all.adopting.addAll(databases.readOnly(brand.id(), adoptionQueries::gtins));
             all.prefixes.addAll(List.of(brand.prefixes().split(" ", -1)));
         }
         all.adopting.addAll(all.permits.keySet());

@@ -11,7 +11,6 @@ import com.jitrace.app.goods.selection.VisibleCodes;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,24 +22,32 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.hibernate.Session;
 
 /** Finds the items and units behind a document's EPCs, as far as its sender may know them. */
 @ApplicationScoped
 class FindingEventGoods {
-    private record StoredUnit(List<Pieces.Stretch> items, List<String> units) {}
 
     private final Databases databases;
     private final VisibleCodes visibleCodes;
     private final UnitLabelRepository unitLabelRepository;
     private final RevealingCodes revealing;
+    private final EpcisStepQueries epcisStepQueries;
+    private final UnitRepository unitRepository;
 
     @Inject
-    FindingEventGoods(Databases databases, VisibleCodes visibleCodes, UnitLabelRepository unitLabelRepository, RevealingCodes revealing) {
+    FindingEventGoods(
+            Databases databases,
+            VisibleCodes visibleCodes,
+            UnitLabelRepository unitLabelRepository,
+            RevealingCodes revealing,
+            EpcisStepQueries epcisStepQueries,
+            UnitRepository unitRepository) {
         this.databases = databases;
         this.visibleCodes = visibleCodes;
         this.unitLabelRepository = unitLabelRepository;
         this.revealing = revealing;
+        this.epcisStepQueries = epcisStepQueries;
+        this.unitRepository = unitRepository;
     }
 
     DocumentGoods of(OrganisationId self, DocumentOutline outline, BrandSerials serials, StepPlan plan) {
@@ -62,12 +69,11 @@ class FindingEventGoods {
                 .filter(label -> !label.isEmpty())
                 .toList();
         // a label is copied to its receiver before the shipment is final
-        Set<String> packed = databases.read(self, session -> {
-            Map<String, String> ids = unitLabelRepository.units(session, numbers);
-            Set<String> known = new UnitRepository(session)
-                    .findAll(List.copyOf(ids.values())).stream()
-                            .map(PackedUnit::id)
-                            .collect(Collectors.toSet());
+        Set<String> packed = databases.readOnly(self, () -> {
+            Map<String, String> ids = unitLabelRepository.units(numbers);
+            Set<String> known = unitRepository.findAll(List.copyOf(ids.values())).stream()
+                    .map(PackedUnit::id)
+                    .collect(Collectors.toSet());
             return ids.keySet().stream()
                     .filter(label -> known.contains(ids.get(label)))
                     .collect(Collectors.toSet());
@@ -90,7 +96,7 @@ class FindingEventGoods {
             OrganisationId self, String name, StepPlan plan, Map<String, Optional<RevealedCodes>> opened) {
         DocumentUnits.Contents contents = DocumentUnits.Contents.none();
         databases
-                .read(self, session -> unitLabelRepository.unit(session, name).map(id -> stored(session, id)))
+                .readOnly(self, () -> unitLabelRepository.unit(name).map(id -> epcisStepQueries.findUnit(id)))
                 .ifPresent(unit -> {
                     plan.countLoaded(unit.items().stream()
                             .mapToInt(Pieces.Stretch::count)
@@ -107,18 +113,5 @@ class FindingEventGoods {
                     }
                 });
         return contents;
-    }
-
-    private static StoredUnit stored(Session session, String id) {
-        return new StoredUnit(
-                new UnitRepository(session)
-                        .directlyInAny(List.of(id)).stream()
-                                .map(row ->
-                                        new Pieces.Stretch(row.ref(), row.run().span()))
-                                .toList(),
-                Sql.of(
-                                "SELECT COALESCE(l.sscc, u.id) FROM rm_unit u LEFT JOIN unit_label l ON l.unit_id = u.id WHERE u.inside = ?",
-                                id)
-                        .texts(session));
     }
 }

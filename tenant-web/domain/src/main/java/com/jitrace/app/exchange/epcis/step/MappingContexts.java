@@ -1,5 +1,8 @@
 package com.jitrace.app.exchange.epcis.step;
 
+import com.jitrace.app.goods.adoption.AdoptionQueries;
+import com.jitrace.app.goods.adoption.SerialPermitRepository;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.movement.PartnerGoodsQueries;
 import com.jitrace.app.goods.serial.Makers;
 import com.jitrace.app.organisation.partner.Partners;
@@ -24,6 +27,11 @@ class MappingContexts {
     private final Partners partners;
     private final ReadModelQueries readModelQueries;
     private final PartnerGoodsQueries partnerGoods;
+    private final EpcisStepQueries epcisStepQueries;
+    private final OutsideCustomerRepository outsideCustomerRepository;
+    private final AdoptionQueries adoptionQueries;
+    private final SerialPermitRepository serialPermitRepository;
+    private final ProductRepository productRepository;
 
     @Inject
     MappingContexts(
@@ -32,18 +40,31 @@ class MappingContexts {
             FindingEventGoods finding,
             Partners partners,
             ReadModelQueries readModelQueries,
-            PartnerGoodsQueries partnerGoods) {
+            PartnerGoodsQueries partnerGoods,
+            EpcisStepQueries epcisStepQueries,
+            OutsideCustomerRepository outsideCustomerRepository,
+            AdoptionQueries adoptionQueries,
+            SerialPermitRepository serialPermitRepository,
+            ProductRepository productRepository) {
         this.partnerGoods = partnerGoods;
         this.databases = databases;
         this.organisations = organisations;
         this.finding = finding;
         this.partners = partners;
         this.readModelQueries = readModelQueries;
+        this.epcisStepQueries = epcisStepQueries;
+        this.outsideCustomerRepository = outsideCustomerRepository;
+        this.adoptionQueries = adoptionQueries;
+        this.serialPermitRepository = serialPermitRepository;
+        this.productRepository = productRepository;
     }
 
     MappingContext open(OrganisationId self, StepPlan plan, DocumentOutline outline, long now) {
-        TradeDirectory directory = new TradeDirectory(databases, organisations, partners, self);
+        TradeDirectory directory =
+                new TradeDirectory(epcisStepQueries, productRepository, databases, organisations, partners, self);
         BrandSerials serials = BrandSerials.read(
+                adoptionQueries,
+                serialPermitRepository,
                 databases,
                 directory.brands().stream()
                         .flatMap(brand -> organisations.find(brand).stream())
@@ -55,9 +76,9 @@ class MappingContexts {
                 plan,
                 directory,
                 finding.of(self, outline, serials, plan),
-                item -> databases.read(item.brand(), session -> readModelQueries.state(session, item.ref(), item.index())),
-                new Makers(databases.read(self, readModelQueries::authorisations), now),
-                Set.copyOf(databases.read(self, session -> new OutsideCustomerRepository(session).all())),
+                item -> databases.readOnly(item.brand(), () -> readModelQueries.state(item.ref(), item.index())),
+                new Makers(databases.readOnly(self, readModelQueries::authorisations), now),
+                Set.copyOf(databases.readOnly(self, () -> outsideCustomerRepository.all())),
                 (brand, to) -> routes.computeIfAbsent(
                         brand.value() + to,
                         route -> partners.mayShip(

@@ -1,12 +1,22 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
 /** The GLNs of customers that record nothing and that no brand lists, in the caller's session. A shipment to one is recorded as a sale. */
-public record OutsideCustomerRepository(Session session) {
+@Dependent
+public class OutsideCustomerRepository {
     public static final String TABLE = "epcis_customer";
+
+    private final Session session;
+
+    @Inject
+    OutsideCustomerRepository(Session session) {
+        this.session = session;
+    }
 
     public List<String> all() {
         return Sql.of("SELECT gln FROM epcis_customer ORDER BY gln").texts(session);

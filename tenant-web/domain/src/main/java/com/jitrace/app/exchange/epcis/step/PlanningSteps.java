@@ -34,6 +34,8 @@ public class PlanningSteps {
     private final RecordingSteps recording;
     private final AdoptingEventSerials adopting;
     private final EventWaypoints waypoints;
+    private final CapturedEntryRepository.Factory capturedEntryRepositoryFactory;
+    private final EpcisEventRepository epcisEventRepository;
 
     @Inject
     PlanningSteps(
@@ -41,12 +43,16 @@ public class PlanningSteps {
             MappingContexts contexts,
             RecordingSteps recording,
             AdoptingEventSerials adopting,
-            EventWaypoints waypoints) {
+            EventWaypoints waypoints,
+            CapturedEntryRepository.Factory capturedEntryRepositoryFactory,
+            EpcisEventRepository epcisEventRepository) {
         this.waypoints = waypoints;
         this.unitOfWork = unitOfWork;
         this.contexts = contexts;
         this.recording = recording;
         this.adopting = adopting;
+        this.capturedEntryRepositoryFactory = capturedEntryRepositoryFactory;
+        this.epcisEventRepository = epcisEventRepository;
     }
 
     /**
@@ -106,11 +112,8 @@ public class PlanningSteps {
                 ? List.of()
                 : unitOfWork.readDatabaseOf(
                         context.self(),
-                        session -> new EpcisEventRepository(session)
-                                .declarations(
-                                        "commissioning",
-                                        context.now() - CORRECTED_WITHIN.toMillis(),
-                                        DECLARATIONS_MAX));
+                        () -> epcisEventRepository.declarations(
+                                "commissioning", context.now() - CORRECTED_WITHIN.toMillis(), DECLARATIONS_MAX));
     }
 
     /** Stores the positions among these events, once the shipments of their document are recorded. Returns notes and warnings. */
@@ -145,9 +148,9 @@ public class PlanningSteps {
     private void declare(EventMapping mapping, String key, Backlog backlog) {
         MappingContext context = mapping.context();
         Optional<String> alone =
-                unitOfWork.readDatabaseOf(context.self(), session -> CapturedEntryRepository.soleSubmission(session, key));
+                unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepositoryFactory.soleSubmission(key));
         Optional<String> shared =
-                unitOfWork.readDatabaseOf(context.self(), session -> CapturedEntryRepository.sharedSubmissions(session, key));
+                unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepositoryFactory.sharedSubmissions(key));
         Act kind = EventActs.of(mapping.event()).orElse(Act.OBSERVE);
         if (alone.isEmpty() && shared.isEmpty() && backlog.rests().containsKey(key)) {
             mapping.note(StoredOnly.DECLARED_WRONG);

@@ -17,7 +17,6 @@ import com.jitrace.app.goods.outcome.Recorded;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.VisibleCodes;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.assembly.AssemblingItems;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -62,6 +61,8 @@ public class RecordingSteps {
     private final AssemblingItems assembling;
     private final VisibleCodes visibleCodes;
     private final ReadModelQueries readModelQueries;
+    private final EpcisStepQueries epcisStepQueries;
+    private final MovementRoles movementRoles;
 
     @Inject
     RecordingSteps(
@@ -69,12 +70,16 @@ public class RecordingSteps {
             RecordingMovements movements,
             AssemblingItems assembling,
             VisibleCodes visibleCodes,
-            ReadModelQueries readModelQueries) {
+            ReadModelQueries readModelQueries,
+            EpcisStepQueries epcisStepQueries,
+            MovementRoles movementRoles) {
         this.readModelQueries = readModelQueries;
         this.unitOfWork = unitOfWork;
         this.movements = movements;
         this.assembling = assembling;
         this.visibleCodes = visibleCodes;
+        this.epcisStepQueries = epcisStepQueries;
+        this.movementRoles = movementRoles;
     }
 
     /** Divides a wave into what is recorded together. Work at the bench comes first, because not all of it can be checked in advance. */
@@ -91,7 +96,7 @@ public class RecordingSteps {
     }
 
     private boolean isAllowed(EventStep step) {
-        return MovementRoles.allow(unitOfWork, step.kind());
+        return movementRoles.allow(unitOfWork, step.kind());
     }
 
     private static EventHold notAllowed(EventStep step) {
@@ -127,8 +132,7 @@ public class RecordingSteps {
                                 && unitOfWork
                                         .readDatabaseOf(
                                                 unitOfWork.user().organisation(),
-                                                session -> readModelQueries.state(
-                                                        session,
+                                                () -> readModelQueries.state(
                                                         blocked.goods().ref(),
                                                         blocked.goods().first()))
                                         .status()
@@ -180,10 +184,7 @@ public class RecordingSteps {
         }
         CheckedSteps checked = JoinedReleases.check(steps(group), movements::check);
         return checked.refused().isEmpty()
-                ? attempt(
-                        group,
-                        movements.record(checked, (session, write) -> write.get()),
-                        waiting -> checked.findingsByRow())
+                ? attempt(group, movements.record(checked, write -> write.get()), waiting -> checked.findingsByRow())
                 : Attempt.refused(refused(group, checked));
     }
 
@@ -286,17 +287,13 @@ public class RecordingSteps {
     /** The steps of which these certified entries moved any goods. */
     public List<EventStep> movedBy(List<EventStep> steps, List<String> entries) {
         Map<Code, IssuedItem> items = items(steps);
-        return unitOfWork.inOwnDatabase(session -> {
+        return unitOfWork.inTransaction(() -> {
             Map<String, BitSet> moved = new HashMap<>();
-            Sql.of("SELECT ref, first_index, last_index FROM rm_event WHERE entry IN (?)", entries)
-                    .list(session, row -> new Selection.Range(row.getString(1), row.getInt(2), row.getInt(3)))
+            epcisStepQueries
+                    .itemsMovedBy(entries)
                     .forEach(some -> moved.computeIfAbsent(some.ref(), ref -> new BitSet())
                             .set(some.first(), some.last() + 1));
-            Set<String> units = Set.copyOf(Sql.of(
-                            "SELECT l.sscc FROM rm_unit_event e JOIN unit_label l ON l.unit_id = e.unit WHERE e.entry IN (?) UNION SELECT l.sscc FROM rm_event e JOIN unit_label l ON l.unit_id = e.prior_unit WHERE e.entry IN (?)",
-                            entries,
-                            entries)
-                    .texts(session));
+            Set<String> units = Set.copyOf(epcisStepQueries.unitsMovedBy(entries));
             return steps.stream()
                     .filter(step -> step.units().stream().anyMatch(units::contains)
                             || step.codes().stream()

@@ -193,7 +193,8 @@ final class StepBuilder {
         } else if (!step.expires().isEmpty()
                 && WrittenTime.meanings(step.expires()).size() != 1) {
             return because("lots.day-bad", "Write the itemExpirationDate like 2031-12-31.");
-        } else if (kind == Act.PACK && UnitLabelRepository.numberIn(step.other()).isEmpty()) {
+        } else if (kind == Act.PACK
+                && UnitLabelRepository.numberIn(step.other()).isEmpty()) {
             return Optional.of(step.fault(new Refusal(step.other(), "capture.sscc-check")));
         } else if (kind == Act.PACK && !units.canPack(goods, step.other())) {
             return because(

@@ -3,16 +3,16 @@ package com.jitrace.app.exchange.epcis.step;
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.site.Site;
-import com.jitrace.app.organisation.site.SiteRepository;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,10 +20,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** The GTINs and GLNs that an organisation knows through its brands. A brand's sites count only for its goods, and what other partners say of themselves never does. */
 final class TradeDirectory {
@@ -41,19 +40,24 @@ final class TradeDirectory {
     private final Map<String, Site> sitesForAnyBrand = new HashMap<>();
     private final Map<OrganisationId, BrandSites> brands = new HashMap<>();
 
-    TradeDirectory(Databases databases, Organisations organisations, Partners partners, OrganisationId self) {
-        Function<Session, List<Site>> withGln = session ->
-                new SiteRepository(session).where(Sql.of("closed = 0 AND copied = 0 AND gln <> ''"), Integer.MAX_VALUE);
+    TradeDirectory(
+            EpcisStepQueries epcisStepQueries,
+            ProductRepository productRepository,
+            Databases databases,
+            Organisations organisations,
+            Partners partners,
+            OrganisationId self) {
+        Supplier<List<Site>> withGln = () -> epcisStepQueries.ownSitesWithGln();
         for (Party party : organisations.parties(self, PartyScope.NOT_DECLINED)) {
             OrganisationId brand = party.tenant();
-            List<Site> sites = partners.lasts(party) ? databases.read(brand, withGln) : List.of();
+            List<Site> sites = partners.lasts(party) ? databases.readOnly(brand, withGln) : List.of();
             if (sites.stream().anyMatch(site -> site.party().equals(party.id()))) {
-                Sql forAnyBrand = Sql.of("any_brand AND closed = 0 AND gln <> '' AND party = ?", party.id());
+
                 databases
-                        .read(brand, session -> new SiteRepository(session).where(forAnyBrand, Integer.MAX_VALUE))
+                        .readOnly(brand, () -> epcisStepQueries.partnerSitesWithGln(party))
                         .forEach(site -> sitesForAnyBrand.put(site.gln(), site));
             }
-            gtins.addAll(databases.read(brand, Sql.of("SELECT gtin FROM product")::texts));
+            gtins.addAll(databases.readOnly(brand, () -> productRepository.gtins()));
             brands.put(
                     brand,
                     new BrandSites(
@@ -61,7 +65,7 @@ final class TradeDirectory {
                             party.id(),
                             sites.stream().collect(Collectors.groupingBy(Site::gln))));
         }
-        databases.read(self, withGln).stream()
+        databases.readOnly(self, withGln).stream()
                 .filter(site -> site.party().isEmpty())
                 .forEach(site -> ownSites.put(site.gln(), site));
     }
@@ -146,7 +150,7 @@ final class TradeDirectory {
 
     private Set<String> parties(String uri, OrganisationId brand) {
         if (uri.startsWith(EpcisEvent.PARTY_URN)) {
-            return Set.of(Sql.ascii(uri.substring(EpcisEvent.PARTY_URN.length())));
+            return Set.of(AsciiColumn.searchValue(uri.substring(EpcisEvent.PARTY_URN.length())));
         }
         return ownSites.containsKey(gln(uri))
                 ? Set.of(ownParty(brand))

@@ -3,6 +3,8 @@ package com.jitrace.app.exchange.epcis.store;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.sync.outbox.Outbox;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,15 +18,12 @@ import org.hibernate.Session;
 
 /** The entries that captured events caused, which must not become events a second time. */
 public record CapturedEntryRepository(Session session, Outbox outbox) {
-    public static Term movementsKept(Duration kept) {
-        return new Term("epcis_movement", List.of("event_key"), "moved_at", "TRUE", kept);
-    }
 
     /** The names of the certified entries of these submissions, each with its submission. */
     public Map<String, Long> of(List<Long> submissions) {
         Map<String, Long> all = new HashMap<>();
         for (long id : submissions) {
-            outbox.certified(session, id)
+            outbox.certified(id)
                     .ifPresent(certified -> IntStream.range(
                                     0, certified.statements().size())
                             .forEach(index -> all.put(certified.entry(index).toString(), id)));
@@ -58,18 +57,6 @@ public record CapturedEntryRepository(Session session, Outbox outbox) {
         return all;
     }
 
-    /** The submission that only the event with this key caused. */
-    public static Optional<String> soleSubmission(Session session, String key) {
-        return Sql.of("SELECT outbox_id FROM epcis_entry WHERE sole_event = ? ORDER BY outbox_id DESC LIMIT 1", key)
-                .first(session, row -> row.getString(1));
-    }
-
-    /** Those that it shared with other events, with blanks between them. */
-    public static Optional<String> sharedSubmissions(Session session, String key) {
-        return Sql.of("SELECT submissions FROM epcis_movement WHERE event_key = ?", key)
-                .first(session, row -> row.getString(1));
-    }
-
     public void share(List<String> keys, List<Long> submissions, long now) {
         String all = submissions.stream().map(String::valueOf).collect(Collectors.joining(" "));
         Sql.insert(
@@ -77,5 +64,36 @@ public record CapturedEntryRepository(Session session, Outbox outbox) {
                 "REPLACE INTO epcis_movement (event_key, submissions, moved_at)",
                 keys.stream().sorted().map(key -> List.of(key, all, now)).toList(),
                 "");
+    }
+
+    /** Holds what each {@link CapturedEntryRepository} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final Session session;
+
+        @Inject
+        Factory(Session session) {
+            this.session = session;
+        }
+
+        public CapturedEntryRepository create(Outbox outbox) {
+            return new CapturedEntryRepository(session, outbox);
+        }
+
+        public Term movementsKept(Duration kept) {
+            return new Term("epcis_movement", List.of("event_key"), "moved_at", "TRUE", kept);
+        }
+
+        /** The submission that only the event with this key caused. */
+        public Optional<String> soleSubmission(String key) {
+            return Sql.of("SELECT outbox_id FROM epcis_entry WHERE sole_event = ? ORDER BY outbox_id DESC LIMIT 1", key)
+                    .first(session, row -> row.getString(1));
+        }
+
+        /** Those that it shared with other events, with blanks between them. */
+        public Optional<String> sharedSubmissions(String key) {
+            return Sql.of("SELECT submissions FROM epcis_movement WHERE event_key = ?", key)
+                    .first(session, row -> row.getString(1));
+        }
     }
 }

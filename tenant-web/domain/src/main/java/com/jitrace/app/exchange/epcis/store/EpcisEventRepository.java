@@ -4,6 +4,8 @@ import com.jitrace.app.exchange.epcis.format.DocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -14,7 +16,9 @@ import java.util.Map;
 import org.hibernate.Session;
 
 /** The events of one organisation, in the caller's session. Ids and record times rise together, and no event ever changes. */
-public record EpcisEventRepository(Session session) {
+@Dependent
+public class EpcisEventRepository {
+
     /** The columns that {@link #kept} reads. */
     public static final String KEPT_COLUMNS = "body, event_id, hash, declares_error";
 
@@ -27,6 +31,15 @@ public record EpcisEventRepository(Session session) {
         public DocumentWriter.Dated dated() {
             return new DocumentWriter.Dated(kept, recordTime);
         }
+    }
+
+    private final Session session;
+    private final LongRowRepository longRowRepository;
+
+    @Inject
+    EpcisEventRepository(Session session, LongRowRepository longRowRepository) {
+        this.session = session;
+        this.longRowRepository = longRowRepository;
     }
 
     public static KeptEvent kept(ResultSet row) throws SQLException {
@@ -66,8 +79,7 @@ public record EpcisEventRepository(Session session) {
                     kept.text().length()));
             IndexedField.terms(event).forEach(term -> terms.add(List.of(term, id)));
         }
-        LongRowRepository.insert(
-                session,
+        longRowRepository.insert(
                 "INSERT INTO epcis_event (" + KEPT_COLUMNS
                         + ", id, event_key, event_time, record_time, leaf_index, characters)",
                 rows);
@@ -138,5 +150,13 @@ public record EpcisEventRepository(Session session) {
     /** The size of all events that were captured. */
     public long capturedCharacters() {
         return Sql.of("SELECT captured_characters FROM epcis_counter").number(session);
+    }
+
+    public long lastLeaf() {
+        return Sql.of("SELECT last_leaf FROM epcis_counter").number(session);
+    }
+
+    public long lockLastLeaf() {
+        return Sql.of("SELECT last_leaf FROM epcis_counter FOR UPDATE").number(session);
     }
 }

@@ -1,16 +1,24 @@
 package com.jitrace.app.exchange.epcis.store;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
 /** Inserts rows with long texts in statements that fit into the server's packets. */
-public final class LongRowRepository {
+@Dependent
+public class LongRowRepository {
     private static final int STATEMENT_CHARACTERS_MAX = 500_000;
 
-    private LongRowRepository() {}
+    private final Session session;
 
-    public static void insert(Session session, String before, List<? extends List<?>> rows) {
+    @Inject
+    LongRowRepository(Session session) {
+        this.session = session;
+    }
+
+    public void insert(String before, List<? extends List<?>> rows) {
         int from = 0;
         int characters = 0;
         for (int at = 0; at < rows.size(); at++) {

@@ -6,7 +6,6 @@ import com.jitrace.app.exchange.epcis.history.FollowingRecords;
 import com.jitrace.app.exchange.epcis.query.EventQuery;
 import com.jitrace.app.exchange.epcis.query.NewEvents;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -15,26 +14,29 @@ import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
-import org.hibernate.Session;
 
 /** Queues the new results of the subscriptions that are due; message and cursor share one transaction. */
 @ApplicationScoped
 class ServingSubscriptions implements EpcisTask {
     private static final Duration PAUSE = Duration.ofMinutes(5);
-    private static final String HAS_WORK = "(NOT s.streams OR s.last_event < (SELECT last_event FROM epcis_counter) OR "
+    static final String HAS_WORK = "(NOT s.streams OR s.last_event < (SELECT last_event FROM epcis_counter) OR "
             + FollowingRecords.IS_BEHIND + ")";
-
-    private record Due(String id, String name, JsonObject query, JsonObject definition, long cursor, long at) {}
 
     private final UnitOfWork unitOfWork;
     private final NewEvents newEvents;
     private final SubscriptionEndpoints endpoints;
+    private final EpcisSubscriptionRepository epcisSubscriptionRepository;
 
     @Inject
-    ServingSubscriptions(UnitOfWork unitOfWork, NewEvents newEvents, SubscriptionEndpoints endpoints) {
+    ServingSubscriptions(
+            UnitOfWork unitOfWork,
+            NewEvents newEvents,
+            SubscriptionEndpoints endpoints,
+            EpcisSubscriptionRepository epcisSubscriptionRepository) {
         this.unitOfWork = unitOfWork;
         this.newEvents = newEvents;
         this.endpoints = endpoints;
+        this.epcisSubscriptionRepository = epcisSubscriptionRepository;
     }
 
     @Override
@@ -44,37 +46,18 @@ class ServingSubscriptions implements EpcisTask {
 
     @Override
     public Progress advance(OrganisationId organisation) {
-        List<Due> all = unitOfWork.readDatabaseOf(
-                organisation,
-                session -> Sql.of(
-                                "SELECT s.id, q.name, q.definition, s.definition, s.last_event, s.due_at FROM epcis_subscription s JOIN epcis_query q ON q.name = s.query_name WHERE s.due_at <= ? AND "
-                                        + HAS_WORK,
-                                unitOfWork.now())
-                        .list(
-                                session,
-                                row -> new Due(
-                                        row.getString(1),
-                                        row.getString(2),
-                                        JsonFactory.read(row.getString(3)),
-                                        JsonFactory.read(row.getString(4)),
-                                        row.getLong(5),
-                                        row.getLong(6))));
-        for (Due due : all) {
+        List<EpcisSubscriptionRepository.Due> all =
+                unitOfWork.readDatabaseOf(organisation, () -> epcisSubscriptionRepository.due(unitOfWork.now()));
+        for (EpcisSubscriptionRepository.Due due : all) {
             NewEvents.Found found = newEvents.after(organisation, due.cursor(), EventQuery.parameters(due.query()));
-            unitOfWork.inDatabaseOf(organisation, session -> serve(session, organisation, due, found));
+            unitOfWork.inDatabaseOf(organisation, () -> serve(organisation, due, found));
         }
         return all.isEmpty() ? Progress.IDLE : Progress.ADVANCED;
     }
 
     /** False when another web node was faster. */
-    private boolean serve(Session session, OrganisationId organisation, Due due, NewEvents.Found found) {
-        if (Sql.of(
-                        "SELECT id FROM epcis_subscription WHERE id = ? AND last_event = ? AND due_at = ? FOR UPDATE",
-                        due.id(),
-                        due.cursor(),
-                        due.at())
-                .texts(session)
-                .isEmpty()) {
+    private boolean serve(OrganisationId organisation, EpcisSubscriptionRepository.Due due, NewEvents.Found found) {
+        if (epcisSubscriptionRepository.lockIfUnchanged(due)) {
             return false;
         }
         long now = unitOfWork.now();
@@ -87,21 +70,14 @@ class ServingSubscriptions implements EpcisTask {
                 events.isEmpty() && !(found.complete() && due.definition().getBoolean("reportIfEmpty"));
         boolean served = silent
                 || endpoints.send(
-                        session,
                         organisation,
                         due.id(),
-                        // with the time, because a restore gives the same cursors to other events
                         due.cursor() + "-" + found.cursor() + "-" + due.at() + "-" + now,
                         new DocumentWriter(Syntax.JSON, false, now).results(due.name(), due.id(), events));
         long next = found.complete() && due.definition().get("schedule") instanceof JsonObject schedule
                 ? new QuerySchedule(schedule).next(now)
                 : due.at();
-        Sql.of(
-                        "UPDATE epcis_subscription SET last_event = ?, due_at = ? WHERE id = ?",
-                        served ? found.cursor() : due.cursor(),
-                        served ? next : now + PAUSE.toMillis(),
-                        due.id())
-                .execute(session);
+        epcisSubscriptionRepository.advance(served, found.cursor(), due.cursor(), next, now, PAUSE, due.id());
         return true;
     }
 }

@@ -35,6 +35,8 @@ public class SubscribingToQueries {
     private final QueryingEvents querying;
     private final SubscriptionEndpoints endpoints;
     private final GrantorQueries grantorQueries;
+    private final Session session;
+    private final EpcisEventRepository epcisEventRepository;
 
     @Inject
     SubscribingToQueries(
@@ -42,12 +44,16 @@ public class SubscribingToQueries {
             Team team,
             QueryingEvents querying,
             SubscriptionEndpoints endpoints,
-            GrantorQueries grantorQueries) {
+            GrantorQueries grantorQueries,
+            Session session,
+            EpcisEventRepository epcisEventRepository) {
         this.unitOfWork = unitOfWork;
         this.team = team;
         this.querying = querying;
         this.endpoints = endpoints;
         this.grantorQueries = grantorQueries;
+        this.session = session;
+        this.epcisEventRepository = epcisEventRepository;
     }
 
     /** Only this answer has the {@code secret} of the webhook. */
@@ -70,13 +76,12 @@ public class SubscribingToQueries {
         endpoints.check(url);
         querying.requireCurrent();
         Grantor grantor = grantorQueries.required(who);
-        return unitOfWork.inOwnDatabase(session -> {
-            requireQuery(session, query);
+        return unitOfWork.inTransaction(() -> {
+            requireQuery(query);
             if (Sql.of("SELECT COUNT(*) FROM epcis_subscription").number(session) >= SUBSCRIPTIONS_MAX) {
                 throw QuerySchedule.wrong("You have " + SUBSCRIPTIONS_MAX + " subscriptions. Delete one first.");
             }
-            SubscriptionEndpoints.Endpoint endpoint =
-                    endpoints.open(session, who.organisation(), grantor, query, url, token);
+            SubscriptionEndpoints.Endpoint endpoint = endpoints.open(who.organisation(), grantor, query, url, token);
             JsonObjectBuilder described = JsonFactory.object()
                     .add("subscriptionID", endpoint.id())
                     .add("dest", url)
@@ -95,7 +100,7 @@ public class SubscribingToQueries {
                                     definition.toString(),
                                     endpoint.wrappedToken(),
                                     streams,
-                                    new EpcisEventRepository(session).lastBefore(from),
+                                    epcisEventRepository.lastBefore(from),
                                     due))
                     .execute(session);
             JsonObjectBuilder answer = JsonFactory.object();
@@ -105,7 +110,7 @@ public class SubscribingToQueries {
     }
 
     /** The lock keeps the query from being deleted meanwhile. */
-    private static void requireQuery(Session session, String query) {
+    private void requireQuery(String query) {
         if (Sql.of("SELECT name FROM epcis_query WHERE name = ? FOR UPDATE", Sql.ascii(query))
                 .texts(session)
                 .isEmpty()) {
@@ -114,8 +119,8 @@ public class SubscribingToQueries {
     }
 
     public List<JsonObject> all(String query) {
-        return unitOfWork.inDatabaseOf(team.leader().organisation(), session -> {
-            requireQuery(session, query);
+        return unitOfWork.inDatabaseOf(team.leader().organisation(), () -> {
+            requireQuery(query);
             return Sql.of("SELECT definition FROM epcis_subscription WHERE query_name = ? ORDER BY id", query)
                     .list(session, row -> JsonFactory.read(row.getString(1)));
         });
@@ -130,7 +135,7 @@ public class SubscribingToQueries {
 
     public void unsubscribe(String query, String id) {
         String known = find(query, id).getString("subscriptionID");
-        unitOfWork.inOwnDatabase(session -> endpoints.close(session, known));
+        unitOfWork.inTransaction(() -> endpoints.close(known));
     }
 
     /** Before a query is deleted. For any other user its subscriptions stay, and keep the query. */

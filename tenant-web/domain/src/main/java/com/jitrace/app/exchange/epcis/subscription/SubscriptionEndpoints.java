@@ -2,10 +2,10 @@ package com.jitrace.app.exchange.epcis.subscription;
 
 import com.jitrace.app.exchange.webhook.MessageQueue;
 import com.jitrace.app.exchange.webhook.NewMessage;
+import com.jitrace.app.exchange.webhook.WebhookRepository;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -17,7 +17,6 @@ import java.util.HexFormat;
 import java.util.Map;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.hibernate.Session;
 
 /** The endpoints of subscriptions: they are webhooks whose messages also carry GS1's signature. All but the check work in the caller's transaction. */
 @ApplicationScoped
@@ -31,12 +30,21 @@ class SubscriptionEndpoints {
     private final OutboundGuard guard;
     private final MessageQueue queue;
     private final Keyring keyring;
+    private final EpcisSubscriptionRepository epcisSubscriptionRepository;
+    private final WebhookRepository webhookRepository;
 
     @Inject
-    SubscriptionEndpoints(OutboundGuard guard, MessageQueue queue, Keyring keyring) {
+    SubscriptionEndpoints(
+            OutboundGuard guard,
+            MessageQueue queue,
+            Keyring keyring,
+            EpcisSubscriptionRepository epcisSubscriptionRepository,
+            WebhookRepository webhookRepository) {
         this.guard = guard;
         this.queue = queue;
         this.keyring = keyring;
+        this.epcisSubscriptionRepository = epcisSubscriptionRepository;
+        this.webhookRepository = webhookRepository;
     }
 
     void check(String url) {
@@ -46,14 +54,12 @@ class SubscriptionEndpoints {
     }
 
     /** @param token for GS1's signature; "" takes the webhook's secret */
-    Endpoint open(
-            Session session, OrganisationId organisation, Grantor grantor, String query, String url, String token) {
-        MessageQueue.Opened opened = queue.open(session, grantor, "EPCIS " + query, url);
+    Endpoint open(OrganisationId organisation, Grantor grantor, String query, String url, String token) {
+        MessageQueue.Opened opened = queue.open(grantor, "EPCIS " + query, url);
         return new Endpoint(
                 opened.id(),
                 opened.secret(),
                 keyring.wrapSecret(
-                        session,
                         organisation,
                         SECRET_KIND,
                         opened.id(),
@@ -61,18 +67,15 @@ class SubscriptionEndpoints {
     }
 
     /** False when the endpoint takes nothing at present. */
-    boolean send(Session session, OrganisationId organisation, String id, String key, String document) {
-        if (queue.find(session, id).isEmpty()) {
-            close(session, id);
+    boolean send(OrganisationId organisation, String id, String key, String document) {
+        if (queue.find(id).isEmpty()) {
+            close(id);
             return false;
         }
-        byte[] wrapped = Sql.of("SELECT wrapped_key FROM epcis_subscription WHERE id = ?", id)
-                .list(session, row -> row.getBytes(1))
-                .getFirst();
+        byte[] wrapped = epcisSubscriptionRepository.wrappedKey(id);
         byte[] body = document.getBytes(StandardCharsets.UTF_8);
-        return queue.pending(session, id) < PENDING_MESSAGES_MAX
+        return queue.pending(id) < PENDING_MESSAGES_MAX
                 && queue.add(
-                        session,
                         id,
                         new NewMessage(
                                 "epcis.results",
@@ -85,13 +88,12 @@ class SubscriptionEndpoints {
                                         "2.0.0",
                                         "GS1-Signature",
                                         signature(
-                                                keyring.unwrapSecret(session, organisation, SECRET_KIND, id, wrapped),
-                                                body))));
+                                                keyring.unwrapSecret(organisation, SECRET_KIND, id, wrapped), body))));
     }
 
-    boolean close(Session session, String id) {
-        Sql.of("DELETE FROM epcis_subscription WHERE id = ?", id).execute(session);
-        queue.close(session, id);
+    boolean close(String id) {
+        epcisSubscriptionRepository.delete(id);
+        webhookRepository.delete(id);
         return true;
     }
 

@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.background.Turn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,29 +25,26 @@ class EpcisWork implements BackgroundWork, Chore {
     private final RequestContextController requests;
     private final ChainAvailability chain;
     private final WorkRunner runner;
+    private final EpcisWorkQueries epcisWorkQueries;
 
     @Inject
     EpcisWork(
             @Any Instance<EpcisTask> tasks,
             RequestContextController requests,
             ChainAvailability chain,
-            WorkRunner runner) {
+            WorkRunner runner,
+            EpcisWorkQueries epcisWorkQueries) {
         this.tasks = tasks;
         this.requests = requests;
         this.chain = chain;
         this.runner = runner;
+        this.epcisWorkQueries = epcisWorkQueries;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
-        Sql first = Sql.of(
-                "SELECT LEAST(?)",
-                Sql.joined(
-                        ", ",
-                        tasks.stream()
-                                .map(task -> Sql.of("COALESCE((?), ?)", task.dueAt(), NEVER))
-                                .toList()));
-        return (session, look) -> first.number(session);
+
+        return look -> epcisWorkQueries.nextDueAt(tasks);
     }
 
     @Override

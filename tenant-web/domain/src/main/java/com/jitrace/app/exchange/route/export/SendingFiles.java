@@ -36,6 +36,8 @@ public class SendingFiles {
     private final ExportingEvents events;
     private final FilePlaces places;
     private final RouteReceipts receipts;
+    private final RouteRepository routeRepository;
+    private final RouteFileRepository routeFileRepository;
 
     @Inject
     SendingFiles(
@@ -43,17 +45,21 @@ public class SendingFiles {
             TableFileQueries tableFileQueries,
             ExportingEvents events,
             FilePlaces places,
-            RouteReceipts receipts) {
+            RouteReceipts receipts,
+            RouteRepository routeRepository,
+            RouteFileRepository routeFileRepository) {
         this.unitOfWork = unitOfWork;
         this.tableFileQueries = tableFileQueries;
         this.events = events;
         this.places = places;
         this.receipts = receipts;
+        this.routeRepository = routeRepository;
+        this.routeFileRepository = routeFileRepository;
     }
 
     /** Returns whether more may be waiting. It opens the place in any case, so that a wrong address shows before there is something to send. */
     public boolean sendNext(Route route, RouteKind kind) {
-        Optional<OutgoingFile> left = unitOfWork.inOwnDatabase(session -> OutgoingFile.undelivered(session, route));
+        Optional<OutgoingFile> left = unitOfWork.inTransaction(() -> routeFileRepository.undelivered(route));
         ExportProgress progress = route.state().progress().isEmpty()
                 ? new ExportProgress(0, "")
                 : RouteJson.read(route.state().progress(), ExportProgress.class);
@@ -83,15 +89,15 @@ public class SendingFiles {
     }
 
     private OutgoingFile keep(Route route, OutgoingFile.Next next, long last) {
-        return unitOfWork.inOwnDatabase(session -> {
-            long number = new RouteRepository(session).fileNumberAfter(route.id(), last);
+        return unitOfWork.inTransaction(() -> {
+            long number = routeRepository.fileNumberAfter(route.id(), last);
             // the route's id keeps apart the files of two routes to one folder
             String name =
                     next.file().name().replace(".", String.format(Locale.ROOT, "-%.8s-%08d.", route.id(), number));
             OutgoingFile file =
                     new OutgoingFile(name, next.file().count(), next.file().content());
-            new RouteRepository(session).keepProgress(route, RouteJson.write(new ExportProgress(number, next.cursor())));
-            file.keep(session, route);
+            routeRepository.keepProgress(route, RouteJson.write(new ExportProgress(number, next.cursor())));
+            routeFileRepository.keep(file, route);
             return file;
         });
     }
@@ -108,11 +114,10 @@ public class SendingFiles {
 
     private void noteSent(Route route, OutgoingFile file) {
         String id = route.receiptId(file.name());
-        unitOfWork.inOwnDatabase(session -> {
-            new RouteRepository(session).lock(route.id());
-            file.forget(session, route);
+        unitOfWork.inTransaction(() -> {
+            routeRepository.lock(route.id());
+            routeFileRepository.forget(file, route);
             return receipts.replace(
-                    session,
                     route,
                     new RouteDocument(id, file.name(), id, ""),
                     DocumentOutcome.of(DocumentOutcome.State.SENT, file.count(), List.of()));

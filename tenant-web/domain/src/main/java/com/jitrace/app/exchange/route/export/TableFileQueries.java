@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hibernate.Session;
 
 /** The organisation's certified movements and its stock as tables. They name batches and counts, never codes. */
 @ApplicationScoped
@@ -36,12 +37,15 @@ public class TableFileQueries {
     private final UnitOfWork unitOfWork;
     private final GoodsNameQueries goodsNameQueries;
     private final Organisations organisations;
+    private final Session session;
 
     @Inject
-    TableFileQueries(UnitOfWork unitOfWork, GoodsNameQueries goodsNameQueries, Organisations organisations) {
+    TableFileQueries(
+            UnitOfWork unitOfWork, GoodsNameQueries goodsNameQueries, Organisations organisations, Session session) {
         this.unitOfWork = unitOfWork;
         this.goodsNameQueries = goodsNameQueries;
         this.organisations = organisations;
+        this.session = session;
     }
 
     /** What follows the cursor, which is a step's place in the chain and so outlasts a rebuild of the read model. */
@@ -60,7 +64,7 @@ public class TableFileQueries {
                 goodsNameQueries.ownParties(),
                 goodsNameQueries.ownParties(),
                 MOVEMENT_ROWS_MAX);
-        List<BatchRow> rows = unitOfWork.inOwnDatabase(session -> query.list(session, row -> movement(row, parties)));
+        List<BatchRow> rows = unitOfWork.inTransaction(() -> query.list(session, row -> movement(row, parties)));
         return rows.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new OutgoingFile.Next(
@@ -97,7 +101,7 @@ public class TableFileQueries {
                 "SELECT * FROM rm_holding WHERE status = 'released' AND items > 0 AND ? ORDER BY ref, custodian, addressee, place LIMIT ?",
                 goodsNameQueries.followed(),
                 STOCK_ROWS_MAX + 1);
-        List<BatchRow> held = unitOfWork.inOwnDatabase(session -> query.list(
+        List<BatchRow> held = unitOfWork.inTransaction(() -> query.list(
                 session,
                 row -> new BatchRow(
                         "",
@@ -129,7 +133,7 @@ public class TableFileQueries {
             unitOfWork
                     .readDatabaseOf(
                             party.tenant(),
-                            session -> query.list(
+                            () -> query.list(
                                     session, row -> List.of(row.getString(1), row.getString(2), row.getString(3))))
                     .forEach(batch -> batches.put(batch.getLast(), batch));
         }

@@ -134,8 +134,8 @@ public class LabelLookup {
 
     private RouteFault fault(String text, Refusal refusal) {
         Function<Texts, String> sentence = texts -> refusal.blocked()
-                .map(goods ->
-                        refusal.sentence(texts, text, 1, goodsNameQueries.parties().getOrDefault(goods.other(), goods.other())))
+                .map(goods -> refusal.sentence(
+                        texts, text, 1, goodsNameQueries.parties().getOrDefault(goods.other(), goods.other())))
                 .orElseGet(() -> refusal.sentence(texts));
         return RouteFault.worded(refusal.publicCode(), Translated.by(sentence.compose(Texts::in)))
                 .about(text);

@@ -45,7 +45,8 @@ class DeliveryCustomers {
     }
 
     private List<String> called(String name, List<Partners.Addressee> receivers, OrganisationId brand) {
-        String party = name.matches("[0-9]{13}") ? siteQueries.partnerAt(brand, name).orElse(name) : name;
+        String party =
+                name.matches("[0-9]{13}") ? siteQueries.partnerAt(brand, name).orElse(name) : name;
         String folded = Spelling.fold(name);
         String number = PartnerDirectory.numberKey(name);
         return receivers.stream()

@@ -19,6 +19,7 @@ public class SettlingReceipts {
     private final EpcisIntake epcis;
     private final DocumentIntake documents;
     private final TableIntake tables;
+    private final RouteRepository routeRepository;
 
     @Inject
     SettlingReceipts(
@@ -27,13 +28,15 @@ public class SettlingReceipts {
             SubmissionOutcomes submissions,
             EpcisIntake epcis,
             DocumentIntake documents,
-            TableIntake tables) {
+            TableIntake tables,
+            RouteRepository routeRepository) {
         this.tables = tables;
         this.unitOfWork = unitOfWork;
         this.receipts = receipts;
         this.submissions = submissions;
         this.epcis = epcis;
         this.documents = documents;
+        this.routeRepository = routeRepository;
     }
 
     /** False if it found nothing to do; otherwise there may be more. */
@@ -43,9 +46,9 @@ public class SettlingReceipts {
             DocumentOutcome outcome = next(route, receipt);
             if (outcome.state() != receipt.outcome().state()) {
                 any = true;
-                unitOfWork.inOwnDatabase(session -> {
-                    new RouteRepository(session).lock(route.id());
-                    return receipts.replace(session, route, receipt.document(), outcome);
+                unitOfWork.inTransaction(() -> {
+                    routeRepository.lock(route.id());
+                    return receipts.replace(route, receipt.document(), outcome);
                 });
             }
         }

@@ -108,9 +108,7 @@ class ShippingDeliveries {
         if (!checked.refusals().isEmpty()) {
             return receipts.issue(route, document, DocumentOutcome.failed(labels.faults(goods, checked)));
         }
-        return movements.record(
-                checked,
-                (session, write) -> receipts.issue(session, route, document, () -> outcome(write.get(), leftOut)));
+        return movements.record(checked, write -> receipts.issue(route, document, () -> outcome(write.get(), leftOut)));
     }
 
     private static DocumentOutcome outcome(Recorded recorded, List<RouteFault> leftOut) {

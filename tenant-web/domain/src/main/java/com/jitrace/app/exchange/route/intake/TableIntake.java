@@ -30,7 +30,11 @@ class TableIntake {
     private final ImportingFiles files;
 
     @Inject
-    TableIntake(ImportingMovements importing, OwnTradeQueries ownTradeQueries, RouteReceipts receipts, ImportingFiles files) {
+    TableIntake(
+            ImportingMovements importing,
+            OwnTradeQueries ownTradeQueries,
+            RouteReceipts receipts,
+            ImportingFiles files) {
         this.files = files;
         this.receipts = receipts;
         this.importing = importing;
@@ -41,8 +45,8 @@ class TableIntake {
         List<String> ignored = Stream.of(route.setting("ignore").split("[,，、]", -1))
                 .filter(header -> !header.isBlank())
                 .toList();
-        ImportOutcome read =
-                importing.read(route.setting("act"), file, ownTradeQueries.profile().zone(), ignored);
+        ImportOutcome read = importing.read(
+                route.setting("act"), file, ownTradeQueries.profile().zone(), ignored);
         String staged =
                 read instanceof ImportOutcome.Preview preview ? preview.file().id() : "";
         return receipts.issue(

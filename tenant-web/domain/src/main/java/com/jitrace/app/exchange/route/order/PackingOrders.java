@@ -17,15 +17,12 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** The packing list: the packer scans the items of an order, and they are sold in the packer's name, once. */
 @ApplicationScoped
@@ -48,57 +45,57 @@ public class PackingOrders {
     private final RecordingMovements movements;
     private final BaseUrl site;
     private final DueRoutes due;
+    private final RouteRepository routeRepository;
+    private final ShopOrderRepository shopOrderRepository;
 
     @Inject
     PackingOrders(
-            UnitOfWork unitOfWork, LabelLookup labels, RecordingMovements movements, BaseUrl site, DueRoutes due) {
+            UnitOfWork unitOfWork,
+            LabelLookup labels,
+            RecordingMovements movements,
+            BaseUrl site,
+            DueRoutes due,
+            RouteRepository routeRepository,
+            ShopOrderRepository shopOrderRepository) {
         this.unitOfWork = unitOfWork;
         this.labels = labels;
         this.movements = movements;
         this.site = site;
         this.due = due;
+        this.routeRepository = routeRepository;
+        this.shopOrderRepository = shopOrderRepository;
     }
 
     /** The open orders with the oldest first, or the others with the newest first. */
     public List<ShopOrder> list(boolean open, String number, int offset) {
-        return unitOfWork.inOwnDatabase(session -> new ShopOrderRepository(session)
-                .where(Sql.of(
-                        "? ORDER BY " + order(open) + " LIMIT ? OFFSET ?", wanted(open, number), LISTED_MAX, offset)));
+        return unitOfWork.inTransaction(() -> shopOrderRepository.list(order(open), open, number, LISTED_MAX, offset));
     }
 
     public ListRows<ShopOrder> page(boolean open, ListQuery query) {
-        SqlList list = new SqlList("id", Sql.of("shop_order WHERE ?", wanted(open, query.text())), order(open))
-                .sortable("number", "number")
-                .sortable("state", "state");
+
         return unitOfWork
-                .inOwnDatabase(session -> list.keys(session, query))
-                .load(ids -> unitOfWork.inOwnDatabase(
-                        session -> new ShopOrderRepository(session).where(SqlList.inOrder("id", ids))));
+                .inTransaction(() -> shopOrderRepository.pageIds(open, query))
+                .load(ids -> unitOfWork.inTransaction(() -> shopOrderRepository.findInOrder(ids)));
     }
 
-    private static String order(boolean open) {
+    static String order(boolean open) {
         return open ? "created_at, id" : "created_at DESC, id DESC";
     }
 
-    private static Sql wanted(boolean open, String number) {
-        return Sql.of(open ? "state = 'OPEN'" : "state <> 'OPEN' AND products <> '[]'")
-                .andIf(!number.isEmpty(), "number LIKE ?", Sql.containing(number));
-    }
-
     public long countOpen() {
-        return unitOfWork.inOwnDatabase(Sql.of("SELECT COUNT(*) FROM shop_order WHERE state = 'OPEN'")::number);
+        return unitOfWork.inTransaction(() -> shopOrderRepository.countOpen());
     }
 
     public Optional<ShopOrder> find(String id) {
-        return unitOfWork.inOwnDatabase(session -> new ShopOrderRepository(session).find(id));
+        return unitOfWork.inTransaction(() -> shopOrderRepository.find(id));
     }
 
     /** Takes an order off the list without a sale; false unless it is open. */
     public boolean dismiss(String id) {
-        return find(id).map(order -> unitOfWork.inOwnDatabase(session -> {
-                    boolean open = lockIfUnchanged(session, order);
+        return find(id).map(order -> unitOfWork.inTransaction(() -> {
+                    boolean open = lockIfUnchanged(order);
                     if (open) {
-                        new ShopOrderRepository(session).change(id, ShopOrder.State.CANCELLED, List.of());
+                        shopOrderRepository.change(id, ShopOrder.State.CANCELLED, List.of());
                     }
                     return open;
                 }))
@@ -156,24 +153,24 @@ public class PackingOrders {
                 .flatMap(label -> label.named().items().stream())
                 .map(item -> site.digitalLink(item.gtin().value(), item.code().value()))
                 .toList();
-        return movements.record(checked, (session, write) -> {
-            if (!lockIfUnchanged(session, order)) {
+        return movements.record(checked, write -> {
+            if (!lockIfUnchanged(order)) {
                 return NotPacked.because("orders.not-open");
             }
             return switch (write.get()) {
                 case Recorded.NotRecorded not -> new NotPacked(LabelLookup.faults(not));
                 case Recorded.Waiting sale -> {
-                    new ShopOrderRepository(session).packed(order.id(), region, links, sale.outboxIds());
-                    due.wake(session, order.routeId());
+                    shopOrderRepository.packed(order.id(), region, links, sale.outboxIds());
+                    due.wake(order.routeId());
                     yield new Packed(sale);
                 }
             };
         });
     }
 
-    private static boolean lockIfUnchanged(Session session, ShopOrder order) {
-        new RouteRepository(session).lock(order.routeId());
+    private boolean lockIfUnchanged(ShopOrder order) {
+        routeRepository.lock(order.routeId());
         return order.state() == ShopOrder.State.OPEN
-                && new ShopOrderRepository(session).find(order.id()).equals(Optional.of(order));
+                && shopOrderRepository.find(order.id()).equals(Optional.of(order));
     }
 }

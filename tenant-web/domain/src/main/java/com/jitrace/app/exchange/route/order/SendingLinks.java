@@ -17,6 +17,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import org.hibernate.Session;
 
 /** Gives the shop the buyer's links once the sale is final. Each order has its own retries, so one that the shop refuses holds up no other. */
 @ApplicationScoped
@@ -27,14 +28,26 @@ public class SendingLinks {
     private final SubmissionOutcomes submissions;
     private final RouteRequests requests;
     private final RouteReceipts receipts;
+    private final Session session;
+    private final RouteRepository routeRepository;
+    private final ShopOrderRepository shopOrderRepository;
 
     @Inject
     SendingLinks(
-            UnitOfWork unitOfWork, SubmissionOutcomes submissions, RouteRequests requests, RouteReceipts receipts) {
+            UnitOfWork unitOfWork,
+            SubmissionOutcomes submissions,
+            RouteRequests requests,
+            RouteReceipts receipts,
+            Session session,
+            RouteRepository routeRepository,
+            ShopOrderRepository shopOrderRepository) {
         this.unitOfWork = unitOfWork;
         this.submissions = submissions;
         this.requests = requests;
         this.receipts = receipts;
+        this.session = session;
+        this.routeRepository = routeRepository;
+        this.shopOrderRepository = shopOrderRepository;
     }
 
     /** Returns when it has work again, in milliseconds since 1970. */
@@ -46,7 +59,7 @@ public class SendingLinks {
                 unitOfWork.now(),
                 ORDERS_PER_RUN_MAX);
         boolean waits = false;
-        for (ShopOrder order : unitOfWork.inOwnDatabase(session -> new ShopOrderRepository(session).where(due))) {
+        for (ShopOrder order : unitOfWork.inTransaction(() -> shopOrderRepository.where(due))) {
             Optional<List<RouteFault>> refusals = submissions.decided(order.submissions());
             if (refusals.isEmpty()) {
                 waits = true;
@@ -58,8 +71,9 @@ public class SendingLinks {
         }
         return waits
                 ? RoutePauses.soon(unitOfWork.now())
-                : unitOfWork.inOwnDatabase(Sql.of(
-                        "SELECT COALESCE(MIN(due_at), ?) FROM shop_order WHERE ?", Long.MAX_VALUE, unlinked)::number);
+                : unitOfWork.inTransaction(() -> Sql.of(
+                                "SELECT COALESCE(MIN(due_at), ?) FROM shop_order WHERE ?", Long.MAX_VALUE, unlinked)
+                        .number(session));
     }
 
     private void send(Route route, ShopOrder order) {
@@ -81,16 +95,16 @@ public class SendingLinks {
                 || (state == ShopOrder.State.SOLD && order.failures() + 1 == RoutePauses.FAILURES_REPORTED_AT);
         String id = route.receiptId("sale/" + order.id());
         boolean mended = state == ShopOrder.State.LINKED && receipts.find(id).isPresent();
-        unitOfWork.inOwnDatabase(session -> {
-            new RouteRepository(session).lock(route.id());
-            ShopOrderRepository rows = new ShopOrderRepository(session);
-            rows.change(order.id(), state, faults);
+        unitOfWork.inTransaction(() -> {
+            routeRepository.lock(route.id());
+
+            shopOrderRepository.change(order.id(), state, faults);
             if (state == ShopOrder.State.SOLD) {
-                rows.postpone(order.id(), RoutePauses.AFTER_FAILURE.retryAt(unitOfWork.now(), order.failures()));
+                shopOrderRepository.postpone(
+                        order.id(), RoutePauses.AFTER_FAILURE.retryAt(unitOfWork.now(), order.failures()));
             }
             if (failed || mended) {
                 receipts.replace(
-                        session,
                         route,
                         new RouteDocument(id, order.number(), id, ""),
                         DocumentOutcome.of(

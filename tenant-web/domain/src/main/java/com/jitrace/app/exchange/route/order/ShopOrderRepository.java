@@ -4,8 +4,13 @@ import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteJson;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.spi.connector.TradeDocument;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -13,7 +18,16 @@ import java.util.Optional;
 import org.hibernate.Session;
 
 /** The table of shop orders, in one session. Changes are made with the order's route locked. */
-record ShopOrderRepository(Session session) {
+@Dependent
+class ShopOrderRepository {
+
+    private final Session session;
+
+    @Inject
+    ShopOrderRepository(Session session) {
+        this.session = session;
+    }
+
     Optional<ShopOrder> find(String id) {
         return where(Sql.of("id = ?", Sql.ascii(id))).stream().findFirst();
     }
@@ -79,5 +93,30 @@ record ShopOrderRepository(Session session) {
                 RouteJson.list(row.getString("faults"), RouteFault[].class),
                 row.getInt("failures"),
                 row.getLong("created_at"));
+    }
+
+    List<ShopOrder> list(String order, boolean open, String number, int listedMax, int offset) {
+        return this.where(Sql.of("? ORDER BY " + order + " LIMIT ? OFFSET ?", wanted(open, number), listedMax, offset));
+    }
+
+    ListRows<String> pageIds(boolean open, ListQuery query) {
+        SqlList list = new SqlList(
+                        "id", Sql.of("shop_order WHERE ?", wanted(open, query.text())), PackingOrders.order(open))
+                .sortable("number", "number")
+                .sortable("state", "state");
+        return list.keys(session, query);
+    }
+
+    List<ShopOrder> findInOrder(List<String> ids) {
+        return this.where(SqlList.inOrder("id", ids));
+    }
+
+    long countOpen() {
+        return Sql.of("SELECT COUNT(*) FROM shop_order WHERE state = 'OPEN'").number(session);
+    }
+
+    private static Sql wanted(boolean open, String number) {
+        return Sql.of(open ? "state = 'OPEN'" : "state <> 'OPEN' AND products <> '[]'")
+                .andIf(!number.isEmpty(), "number LIKE ?", Sql.containing(number));
     }
 }

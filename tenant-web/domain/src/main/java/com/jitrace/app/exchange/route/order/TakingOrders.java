@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Puts a shop's orders on the packing list, and follows their changes until they are packed. */
 @ApplicationScoped
@@ -34,12 +33,21 @@ public class TakingOrders {
     private final UnitOfWork unitOfWork;
     private final ProductLookup productLookup;
     private final RouteReceipts receipts;
+    private final RouteRepository routeRepository;
+    private final ShopOrderRepository shopOrderRepository;
 
     @Inject
-    TakingOrders(UnitOfWork unitOfWork, ProductLookup productLookup, RouteReceipts receipts) {
+    TakingOrders(
+            UnitOfWork unitOfWork,
+            ProductLookup productLookup,
+            RouteReceipts receipts,
+            RouteRepository routeRepository,
+            ShopOrderRepository shopOrderRepository) {
         this.unitOfWork = unitOfWork;
         this.productLookup = productLookup;
         this.receipts = receipts;
+        this.routeRepository = routeRepository;
+        this.shopOrderRepository = shopOrderRepository;
     }
 
     /** The order with the code of its region, or "", in place of province and city. */
@@ -84,35 +92,35 @@ public class TakingOrders {
             }
         }
         List<ShopOrder.OrderedProduct> products = List.copyOf(byGtin.values());
-        return unitOfWork.inOwnDatabase(session -> {
-            new RouteRepository(session).lock(route.id());
-            Optional<RouteReceipt> newer = newer(session, document, order);
+        return unitOfWork.inTransaction(() -> {
+            routeRepository.lock(route.id());
+            Optional<RouteReceipt> newer = newer(document, order);
             if (newer.isPresent()) {
                 return newer.get();
             }
-            ShopOrderRepository rows = new ShopOrderRepository(session);
-            Optional<ShopOrder> known = rows.find(document.id());
+
+            Optional<ShopOrder> known = shopOrderRepository.find(document.id());
             DocumentOutcome outcome = judge(known, order, products, leftOut);
             if (outcome.state() == DocumentOutcome.State.ACCEPTED
                     && known.map(one -> one.state() == ShopOrder.State.OPEN).orElse(true)) {
-                rows.write(route, document, order, products, unitOfWork.now());
+                shopOrderRepository.write(route, document, order, products, unitOfWork.now());
             }
-            return receipts.replace(session, route, document, outcome);
+            return receipts.replace(route, document, outcome);
         });
     }
 
     /** Keeps the order for the route's next run. It needs no user, because the route's key may have ended. */
     public RouteReceipt queue(
             OrganisationId organisation, Route route, RouteDocument document, TradeDocument.Order order) {
-        return unitOfWork.inDatabaseOf(organisation, session -> {
-            new RouteRepository(session).lock(route.id());
-            return newer(session, document, order).orElseGet(() -> receipts.queue(session, route, document));
+        return unitOfWork.inDatabaseOf(organisation, () -> {
+            routeRepository.lock(route.id());
+            return newer(document, order).orElseGet(() -> receipts.queue(route, document));
         });
     }
 
     /** The receipt of a later version of this order, which has overtaken it. */
-    private Optional<RouteReceipt> newer(Session session, RouteDocument document, TradeDocument.Order order) {
-        return receipts.find(session, document.id())
+    private Optional<RouteReceipt> newer(RouteDocument document, TradeDocument.Order order) {
+        return receipts.findInTransaction(document.id())
                 .filter(receipt -> !receipt.document().content().isEmpty()
                         && StoredOrder.read(receipt.document().content())
                                 .changedAt()

@@ -64,12 +64,14 @@ class CollectingFiles {
     private final UnitOfWork unitOfWork;
     private final FilePlaces places;
     private final FileIntake intake;
+    private final RouteRepository routeRepository;
 
     @Inject
-    CollectingFiles(UnitOfWork unitOfWork, FilePlaces places, FileIntake intake) {
+    CollectingFiles(UnitOfWork unitOfWork, FilePlaces places, FileIntake intake, RouteRepository routeRepository) {
         this.unitOfWork = unitOfWork;
         this.places = places;
         this.intake = intake;
+        this.routeRepository = routeRepository;
     }
 
     /** Returns whether files are left for a later run. */
@@ -122,8 +124,8 @@ class CollectingFiles {
             }
         }
         if (!firstSeen.keySet().equals(before.keySet())) {
-            unitOfWork.inOwnDatabase(session -> {
-                new RouteRepository(session).keepProgress(route, RouteJson.write(firstSeen));
+            unitOfWork.inTransaction(() -> {
+                routeRepository.keepProgress(route, RouteJson.write(firstSeen));
                 return true;
             });
         }

@@ -27,13 +27,20 @@ class HookCallers {
     private final Databases databases;
     private final RouteSecrets secrets;
     private final ConnectorCalls connectors;
+    private final RouteRepository routeRepository;
 
     @Inject
-    HookCallers(Organisations organisations, Databases databases, RouteSecrets secrets, ConnectorCalls connectors) {
+    HookCallers(
+            Organisations organisations,
+            Databases databases,
+            RouteSecrets secrets,
+            ConnectorCalls connectors,
+            RouteRepository routeRepository) {
         this.organisations = organisations;
         this.databases = databases;
         this.secrets = secrets;
         this.connectors = connectors;
+        this.routeRepository = routeRepository;
     }
 
     /** With its secrets. */
@@ -41,7 +48,7 @@ class HookCallers {
         return organisations
                 .find(organisation)
                 .filter(found -> !organisations.hasEnded(organisation))
-                .flatMap(found -> databases.read(organisation, session -> new RouteRepository(session).find(routeId)))
+                .flatMap(found -> databases.readOnly(organisation, () -> routeRepository.find(routeId)))
                 .filter(route -> route.place() == RoutePlace.HOOK)
                 .map(route -> secrets.open(organisation, route))
                 .filter(route -> isProven(route, headers, body));

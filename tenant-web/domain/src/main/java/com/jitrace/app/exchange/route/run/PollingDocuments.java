@@ -16,12 +16,15 @@ class PollingDocuments {
     private final UnitOfWork unitOfWork;
     private final RouteRequests requests;
     private final DocumentIntake documents;
+    private final RouteRepository routeRepository;
 
     @Inject
-    PollingDocuments(UnitOfWork unitOfWork, RouteRequests requests, DocumentIntake documents) {
+    PollingDocuments(
+            UnitOfWork unitOfWork, RouteRequests requests, DocumentIntake documents, RouteRepository routeRepository) {
         this.unitOfWork = unitOfWork;
         this.requests = requests;
         this.documents = documents;
+        this.routeRepository = routeRepository;
     }
 
     /** Returns whether there are more pages. */
@@ -31,8 +34,8 @@ class PollingDocuments {
         PollConnector.PollPage page = requests.converse(route, PollConnector.class, progress::nextPage);
         page.documents().forEach(document -> documents.take(route, document, ""));
         PollProgress next = progress.after(page, askedAt);
-        return unitOfWork.inOwnDatabase(session -> {
-            new RouteRepository(session).keepProgress(route, RouteJson.write(next));
+        return unitOfWork.inTransaction(() -> {
+            routeRepository.keepProgress(route, RouteJson.write(next));
             return next.offset() > 0;
         });
     }

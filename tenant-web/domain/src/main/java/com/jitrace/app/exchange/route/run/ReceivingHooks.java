@@ -80,8 +80,8 @@ public class ReceivingHooks {
                 ? intake.takeSigned(route, name, headers, body)
                 : intake.take(route, kind, name, unitOfWork.newId(), body);
         if (receipts.stream().anyMatch(receipt -> receipt.outcome().isOpen())) {
-            unitOfWork.inOwnDatabase(session -> {
-                due.wake(session, route.id());
+            unitOfWork.inTransaction(() -> {
+                due.wake(route.id());
                 return true;
             });
         }

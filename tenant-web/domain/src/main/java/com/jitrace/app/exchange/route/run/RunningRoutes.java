@@ -28,14 +28,22 @@ class RunningRoutes implements BackgroundWork {
     private final RouteWork work;
     private final RouteReceipts receipts;
     private final Clock clock;
+    private final RouteRepository routeRepository;
 
     @Inject
-    RunningRoutes(Databases databases, RouteContext context, RouteWork work, RouteReceipts receipts, Clock clock) {
+    RunningRoutes(
+            Databases databases,
+            RouteContext context,
+            RouteWork work,
+            RouteReceipts receipts,
+            Clock clock,
+            RouteRepository routeRepository) {
         this.databases = databases;
         this.context = context;
         this.work = work;
         this.receipts = receipts;
         this.clock = clock;
+        this.routeRepository = routeRepository;
     }
 
     @Override
@@ -46,7 +54,7 @@ class RunningRoutes implements BackgroundWork {
     @Override
     public NextTurn takeTurn(Turn turn) {
         Optional<Route> due =
-                databases.of(turn.organisation(), session -> new RouteRepository(session).takeDue(clock.millis()));
+                databases.inTransaction(turn.organisation(), () -> routeRepository.takeDue(clock.millis()));
         due.ifPresent(route -> run(turn, route));
         return NextTurn.atOnceIf(due.isPresent());
     }
@@ -81,10 +89,10 @@ class RunningRoutes implements BackgroundWork {
     }
 
     private void end(OrganisationId organisation, Route route, long nextAt, List<RouteFault> faults) {
-        databases.of(organisation, session -> {
-            new RouteRepository(session).giveBack(route, clock.millis(), nextAt, faults);
+        databases.inTransaction(organisation, () -> {
+            routeRepository.giveBack(route, clock.millis(), nextAt, faults);
             if (!faults.isEmpty() && route.state().failures() + 1 == RoutePauses.FAILURES_REPORTED_AT) {
-                receipts.report(session, route, "", faults);
+                receipts.report(route, "", faults);
             }
             return true;
         });

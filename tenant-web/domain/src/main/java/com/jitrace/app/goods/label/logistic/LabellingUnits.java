@@ -15,7 +15,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.hibernate.Session;
 
 /** Describes the cases and pallets that the signed-in organisation may see, for their labels and packing lists. */
@@ -38,14 +38,23 @@ public class LabellingUnits {
     private final SelectionResolver resolver;
     private final UnitLabelRepository unitLabelRepository;
     private final UnitDescriptions descriptions;
+    private final Session session;
+    private final UnitRepository unitRepository;
 
     @Inject
     LabellingUnits(
-            UnitOfWork unitOfWork, SelectionResolver resolver, UnitLabelRepository unitLabelRepository, UnitDescriptions descriptions) {
+            UnitOfWork unitOfWork,
+            SelectionResolver resolver,
+            UnitLabelRepository unitLabelRepository,
+            UnitDescriptions descriptions,
+            Session session,
+            UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.resolver = resolver;
         this.unitLabelRepository = unitLabelRepository;
         this.descriptions = descriptions;
+        this.session = session;
+        this.unitRepository = unitRepository;
     }
 
     /** The unit with this SSCC or id, even while its packing is pending; empty if it is unknown or holds nothing. */
@@ -69,11 +78,10 @@ public class LabellingUnits {
                 .limit(rowsMax)
                 .flatMap(unit -> describe(
                         unit,
-                        read(session -> Pieces.of(new UnitRepository(session)
-                                .contents(unit).stream()
-                                        .map(row -> new Pieces.Stretch(
-                                                row.ref(), row.run().span()))
-                                        .toList())))
+                        read(() -> Pieces.of(unitRepository.contents(unit).stream()
+                                .map(row ->
+                                        new Pieces.Stretch(row.ref(), row.run().span()))
+                                .toList())))
                         .stream())
                 .toList();
     }
@@ -114,19 +122,20 @@ public class LabellingUnits {
                         "u.id IN (SELECT r.unit FROM rm_run r JOIN code_batch b ON b.ref = r.ref WHERE b.ref = ?) AND l.sscc IS NOT NULL",
                         Sql.ascii(batch.ref()));
         };
-        return read(Sql.of(
-                "SELECT u.id FROM rm_unit u LEFT JOIN unit_label l ON l.unit_id = u.id WHERE ? ORDER BY l.sscc, u.id",
-                wanted)::texts);
+        return read(() -> Sql.of(
+                        "SELECT u.id FROM rm_unit u LEFT JOIN unit_label l ON l.unit_id = u.id WHERE ? ORDER BY l.sscc, u.id",
+                        wanted)
+                .texts(session));
     }
 
     private Optional<LogisticUnit> describe(String unit, Pieces pieces) {
         return pieces.isEmpty()
                 ? Optional.empty()
                 : Optional.of(descriptions.describe(
-                        read(session -> unitLabelRepository.sscc(session, unit)).orElse(unit), pieces));
+                        read(() -> unitLabelRepository.sscc(unit)).orElse(unit), pieces));
     }
 
-    private <T> T read(Function<Session, T> queries) {
+    private <T> T read(Supplier<T> queries) {
         return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), queries);
     }
 }

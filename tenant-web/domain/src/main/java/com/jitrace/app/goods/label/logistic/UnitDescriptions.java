@@ -1,10 +1,11 @@
 package com.jitrace.app.goods.label.logistic;
 
-import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.label.PrintedLot;
-import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Counts the items of units by product and lot, which only their brand's database knows. Call it outside transactions. */
 @ApplicationScoped
@@ -29,12 +29,24 @@ class UnitDescriptions {
     private final Databases databases;
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
+    private final ProductRepository productRepository;
+    private final CodeBatchRepository codeBatchRepository;
+    private final LotRepository lotRepository;
 
     @Inject
-    UnitDescriptions(Databases databases, CodeLookup codeLookup, ReadModelQueries readModelQueries) {
+    UnitDescriptions(
+            Databases databases,
+            CodeLookup codeLookup,
+            ReadModelQueries readModelQueries,
+            ProductRepository productRepository,
+            CodeBatchRepository codeBatchRepository,
+            LotRepository lotRepository) {
         this.databases = databases;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
+        this.productRepository = productRepository;
+        this.codeBatchRepository = codeBatchRepository;
+        this.lotRepository = lotRepository;
     }
 
     /** @param pieces at least one; all goods in a unit are of one brand */
@@ -42,21 +54,21 @@ class UnitDescriptions {
         List<Pieces.Stretch> stretches = pieces.stretches();
         OrganisationId brand =
                 codeLookup.findBatch(stretches.getFirst().ref()).orElseThrow().brand();
-        return new LogisticUnit(
-                number, databases.read(brand, session -> contents(session, stretches)), names(stretches));
+        return new LogisticUnit(number, databases.readOnly(brand, () -> contents(stretches)), names(stretches));
     }
 
-    private List<LogisticUnit.Content> contents(Session session, List<Pieces.Stretch> stretches) {
+    private List<LogisticUnit.Content> contents(List<Pieces.Stretch> stretches) {
         List<LogisticUnit.Content> contents = new ArrayList<>();
         for (Pieces.Stretch stretch : stretches) {
-            CodeBatch batch = session.find(CodeBatch.class, stretch.ref());
-            String product = session.find(Product.class, batch.productId()).name();
+            CodeBatch batch = codeBatchRepository.find(stretch.ref()).orElseThrow();
+            String product =
+                    productRepository.find(batch.productId()).orElseThrow().name();
             Run.Span span = stretch.span();
             for (Run run : Run.within(
-                    readModelQueries.runs(session, batch.ref(), span.first(), span.last()), span.first(), span.last())) {
+                    readModelQueries.runs(batch.ref(), span.first(), span.last()), span.first(), span.last())) {
                 PrintedLot lot = Optional.of(run.state().lot())
                         .filter(id -> !id.isEmpty())
-                        .map(id -> session.find(ProductionLot.class, id))
+                        .map(id -> lotRepository.findProductionLot(id).orElse(null))
                         .map(PrintedLot::of)
                         .orElse(PrintedLot.NONE);
                 contents.add(new LogisticUnit.Content(batch.gtin().value(), product, lot, run.count()));

@@ -50,8 +50,7 @@ class AddresseeRule implements MovementRule {
                 .flatMap(brand -> reads
                         .confirmed(
                                 brand,
-                                session ->
-                                        mayReceive(readModelQueries.authorisationsOf(session, to)) ? List.<Refusal>of() : refused)
+                                () -> mayReceive(readModelQueries.authorisationsOf(to)) ? List.<Refusal>of() : refused)
                         .stream())
                 .toList();
     }

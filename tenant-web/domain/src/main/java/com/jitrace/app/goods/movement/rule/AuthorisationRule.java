@@ -37,9 +37,8 @@ class AuthorisationRule implements MovementRule {
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
         return reads.confirmed(
                 self,
-                session -> movement.shares().stream()
-                        .flatMap(share ->
-                                authorisations.refusal(session, movement.act(), movement.where(), share).stream())
+                () -> movement.shares().stream()
+                        .flatMap(share -> authorisations.refusal(movement.act(), movement.where(), share).stream())
                         .toList());
     }
 }

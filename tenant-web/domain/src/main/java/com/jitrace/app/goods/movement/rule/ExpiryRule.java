@@ -12,16 +12,13 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.Act;
-import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Goods are not sold after the day on which their lot expires, at the place of the sale. A best-before day stops nothing. */
 @ApplicationScoped
@@ -31,12 +28,14 @@ class ExpiryRule implements MovementRule {
     private final Databases databases;
     private final QueryCache cache;
     private final Clock clock;
+    private final MovementRuleQueries movementRuleQueries;
 
     @Inject
-    ExpiryRule(Databases databases, QueryCache cache, Clock clock) {
+    ExpiryRule(Databases databases, QueryCache cache, Clock clock, MovementRuleQueries movementRuleQueries) {
         this.cache = cache;
         this.databases = databases;
         this.clock = clock;
+        this.movementRuleQueries = movementRuleQueries;
     }
 
     @Override
@@ -51,7 +50,7 @@ class ExpiryRule implements MovementRule {
                         clock.millis(), movement.where().map(PlaceInput::region).orElse("")));
         return movement.shares().stream()
                 .flatMap(share -> Stream.concat(
-                        databases.read(share.party().tenant(), session -> expired(session, share, day)).stream(),
+                        databases.readOnly(share.party().tenant(), () -> expired(share, day)).stream(),
                         releasedExpired(movement, share, day)))
                 .map(BlockedGoods::refusal)
                 .toList();
@@ -72,27 +71,15 @@ class ExpiryRule implements MovementRule {
                         .stream());
     }
 
-    private List<BlockedGoods> expired(Session session, BrandShare share, LocalDate day) {
-        Sql anyExpired = Sql.of(
-                "SELECT EXISTS (SELECT 1 FROM production_lot WHERE product_id IN (?) AND expires_on <> '' AND expires_on < ?)",
-                share.products(),
-                day.toString());
-        if (!cache.get(session, ANY_EXPIRED, List.of(share.products(), day), () -> anyExpired.number(session) == 1)) {
+    private List<BlockedGoods> expired(BrandShare share, LocalDate day) {
+
+        if (!cache.get(
+                ANY_EXPIRED, List.of(share.products(), day), () -> movementRuleQueries.hasExpiredLot(share, day))) {
             return List.of();
         }
-        List<String> days = Sql.of(
-                        "SELECT DISTINCT l.expires_on FROM production_lot l WHERE l.product_id IN (?) AND l.expires_on <> '' AND l.expires_on < ?"
-                                + " AND EXISTS (SELECT 1 FROM rm_run r WHERE r.lot = l.id AND r.ref IN (?))",
-                        share.products(),
-                        day.toString(),
-                        share.items().stream().map(BatchItems::batch).toList())
-                .texts(session);
+        List<String> days = movementRuleQueries.pastExpiryDays(share.products(), day, share.items());
         return days.stream()
-                .flatMap(expiry -> ShareRunQueries.releasedWhere(
-                                session,
-                                List.of(share),
-                                Sql.of("r.lot IN (SELECT id FROM production_lot WHERE expires_on = ?)", expiry))
-                        .stream()
+                .flatMap(expiry -> movementRuleQueries.goodsExpiringOn(share, expiry).stream()
                         .map(goods -> BlockedGoods.of(BlockReason.EXPIRED, goods, expiry)))
                 .toList();
     }

@@ -36,7 +36,7 @@ class GateRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        boolean gated = databases.of(self, session -> recording.isForGate(session, movement.act(), movement.shares()));
+        boolean gated = databases.inTransaction(self, () -> recording.isForGate(movement.act(), movement.shares()));
         return gated ? List.of(new Refusal("", GatedParts.ONLY_AT_GATE)) : List.of();
     }
 }

@@ -48,10 +48,9 @@ class NewerRulesRule implements MovementRule {
         }
         BatchItems item = movement.shares().getFirst().items().getFirst();
         boolean sold = databases
-                .of(
+                .inTransaction(
                         self,
-                        session ->
-                                readModelQueries.state(session, item.batch(), item.ranges().last()))
+                        () -> readModelQueries.state(item.batch(), item.ranges().last()))
                 .status()
                 .equals(ItemState.SOLD);
         return sold ? List.of(new Refusal("", "assembly.repair-too-early")) : List.of();

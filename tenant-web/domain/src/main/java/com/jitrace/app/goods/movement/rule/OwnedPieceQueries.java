@@ -6,22 +6,31 @@ import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.BatchItems;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Finds items that a buyer has registered. Their status in the read model is "sold", but no shop can take them back until the owner gives them up. */
-final class OwnedPieceQueries {
-    private OwnedPieceQueries() {}
+@Dependent
+class OwnedPieceQueries {
 
-    static List<BlockedGoods> among(Session session, List<BrandShare> shares) {
+    private final Session session;
+
+    @Inject
+    OwnedPieceQueries(Session session) {
+        this.session = session;
+    }
+
+    List<BlockedGoods> among(List<BrandShare> shares) {
         return shares.stream()
                 .flatMap(share -> share.items().stream())
-                .flatMap(some -> among(session, some))
+                .flatMap(some -> among(some))
                 .toList();
     }
 
-    private static Stream<BlockedGoods> among(Session session, BatchItems some) {
+    private Stream<BlockedGoods> among(BatchItems some) {
         return Sql.of(
                         "SELECT first_index FROM rm_event WHERE ref = ? AND act IN ('claim', 'renounce', 'void') AND first_index BETWEEN ? AND ?"
                                 + " GROUP BY first_index HAVING SUM(act = 'claim') > SUM(act <> 'claim')",

@@ -15,10 +15,12 @@ import java.util.List;
 @ApplicationScoped
 class OwnerRule implements MovementRule {
     private final Databases databases;
+    private final OwnedPieceQueries ownedPieceQueries;
 
     @Inject
-    OwnerRule(Databases databases) {
+    OwnerRule(Databases databases, OwnedPieceQueries ownedPieceQueries) {
         this.databases = databases;
+        this.ownedPieceQueries = ownedPieceQueries;
     }
 
     @Override
@@ -28,6 +30,6 @@ class OwnerRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        return BlockedGoods.refusals(databases.of(self, session -> OwnedPieceQueries.among(session, movement.shares())));
+        return BlockedGoods.refusals(databases.inTransaction(self, () -> ownedPieceQueries.among(movement.shares())));
     }
 }

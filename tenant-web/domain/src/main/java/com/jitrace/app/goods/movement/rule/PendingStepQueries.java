@@ -8,7 +8,7 @@ import com.jitrace.app.goods.expected.ItemMap;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.document.Opening;
+import com.jitrace.app.sync.document.OpeningRepository;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.AwaitingProjection;
@@ -37,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Finds the organisation's steps that are not final yet, so that a brand's own rules know of a test that failed a moment ago. */
 @ApplicationScoped
@@ -46,22 +45,28 @@ class PendingStepQueries {
     private final Outbox outbox;
     private final ExpectedGoodsReader expected;
     private final AwaitingProjection projection;
+    private final OpeningRepository openingRepository;
 
     @Inject
     PendingStepQueries(
-            Databases databases, Outbox outbox, ExpectedGoodsReader expected, AwaitingProjection projection) {
+            Databases databases,
+            Outbox outbox,
+            ExpectedGoodsReader expected,
+            AwaitingProjection projection,
+            OpeningRepository openingRepository) {
         this.databases = databases;
         this.outbox = outbox;
         this.expected = expected;
         this.projection = projection;
+        this.openingRepository = openingRepository;
     }
 
     /** The steps of each item, oldest first. Read the final steps afterwards: one that becomes final meanwhile then counts twice, which does no harm. */
     ItemMap<List<ProcessStep>> of(OrganisationId self, BrandShare share, OwnRules rules, Instant now) {
         ItemMap<List<ProcessStep>> steps = new ItemMap<>(List.of());
         ProcessStep.Party author = new ProcessStep.Party(share.party().id(), "", share.own());
-        databases.read(self, session -> {
-            List<Event> events = outbox.openOf(session, author.id(), rules.looksBackAt(Act.SELL.written())).stream()
+        databases.readOnly(self, () -> {
+            List<Event> events = outbox.openOf(author.id(), rules.looksBackAt(Act.SELL.written())).stream()
                     .filter(Event.class::isInstance)
                     .map(Event.class::cast)
                     .toList();
@@ -70,18 +75,17 @@ class PendingStepQueries {
                             event instanceof Observe || event instanceof Building || rules.looksBackAt(event.type()))
                     .toList();
             Map<String, StepDocument> documents = new HashMap<>();
-            Opening.read(
-                            session,
-                            relevant.stream()
-                                    .flatMap(event -> event.details().doc().stream())
-                                    .distinct()
-                                    .toList())
+            openingRepository
+                    .findAll(relevant.stream()
+                            .flatMap(event -> event.details().doc().stream())
+                            .distinct()
+                            .toList())
                     .forEach(opening -> StepDocument.of(opening)
                             .ifPresent(document -> documents.put(opening.commitment(), document)));
             for (Event event : relevant) {
                 StepDocument document =
                         event.details().doc().map(documents::get).orElse(new StepDocument(event.type(), Map.of()));
-                names(session, event, document, rules, events).forEach((name, items) -> {
+                names(event, document, rules, events).forEach((name, items) -> {
                     ProcessStep step = new ProcessStep(
                             name,
                             event.details().at().map(Instant::ofEpochMilli).orElse(now),
@@ -107,7 +111,7 @@ class PendingStepQueries {
 
     /** The items of an entry by the name of their step. */
     private Map<String, List<BatchItems>> names(
-            Session session, Event event, StepDocument document, OwnRules rules, List<Event> pending) {
+            Event event, StepDocument document, OwnRules rules, List<Event> pending) {
         if (event instanceof Building building) {
             ItemName item = building.item();
             return Map.of(
@@ -117,7 +121,7 @@ class PendingStepQueries {
                     building.parts().items());
         }
         if (event instanceof Packing packing) {
-            return Map.of(event.type(), items(session, packing.contents(), pending));
+            return Map.of(event.type(), items(packing.contents(), pending));
         } else if (event instanceof Movement movement) {
             Packing.Contents goods = switch (movement.goods()) {
                 case Goods.Loose loose -> new Packing.Contents(loose.items(), List.of());
@@ -128,13 +132,13 @@ class PendingStepQueries {
                             .businessStep(document.step())
                             .map(BusinessStep::id)
                             .orElse(event.type()),
-                    items(session, goods, pending));
+                    items(goods, pending));
         }
         return Map.of();
     }
 
     /** What a pending step takes out of a unit was in it at the steps before. */
-    private List<BatchItems> items(Session session, Packing.Contents goods, List<Event> pending) {
+    private List<BatchItems> items(Packing.Contents goods, List<Event> pending) {
         if (goods.units().isEmpty()) {
             return goods.items();
         }
@@ -146,7 +150,7 @@ class PendingStepQueries {
                 items.addAll(unpack.contents().items());
             }
         }
-        ExpectedGoods now = expected.read(session, new ExpectedGoodsReader.Wanted(List.of(), units, false));
+        ExpectedGoods now = expected.read(new ExpectedGoodsReader.Wanted(List.of(), units, false));
         units.forEach(unit -> items.addAll(now.contents(unit)));
         return ItemLists.joined(items.stream());
     }

@@ -90,7 +90,7 @@ class PlannedGoods {
                 .orElseGet(() -> new ItemMap<>(List.of()));
         Set<String> markets = movement.addressee().isEmpty()
                 ? Set.of()
-                : databases.read(brand, session -> contexts.markets(session, movement.addressee(), clock.instant()));
+                : databases.readOnly(brand, () -> contexts.markets(movement.addressee(), clock.instant()));
         List<ItemGroup> groups = new ArrayList<>();
         items.forEach((key, some) -> {
             ContextQuery query = new ContextQuery(
@@ -101,7 +101,7 @@ class PlannedGoods {
                     movement.where().map(PlaceInput::region).orElse(""),
                     key.lot());
             List<Run.Span> spans = Run.Span.of(ItemLists.joined(some.stream()).getFirst());
-            databases.read(brand, session -> contexts.of(session, query.withOwn(own), key.ref(), spans)).stream()
+            databases.readOnly(brand, () -> contexts.of(query.withOwn(own), key.ref(), spans)).stream()
                     .flatMap(group -> asked(group, notFinal, checkpoint(movement), markets))
                     .forEach(group -> groups.addAll(planned.of(group)));
         });

@@ -11,8 +11,10 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunQueries;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunTableRepository;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /**
  * Item numbers are public, and the chain takes a return from any authorised partner. So a partner must send the codes of items that it does not
@@ -31,11 +32,19 @@ import org.hibernate.Session;
 class PossessionRule implements MovementRule {
     private final FreshReads reads;
     private final CodeLookup codeLookup;
+    private final ReadModelQueries readModelQueries;
+    private final RunTableRepository runTableRepository;
 
     @Inject
-    PossessionRule(FreshReads reads, CodeLookup codeLookup) {
+    PossessionRule(
+            FreshReads reads,
+            CodeLookup codeLookup,
+            ReadModelQueries readModelQueries,
+            RunTableRepository runTableRepository) {
         this.codeLookup = codeLookup;
         this.reads = reads;
+        this.readModelQueries = readModelQueries;
+        this.runTableRepository = runTableRepository;
     }
 
     @Override
@@ -63,16 +72,16 @@ class PossessionRule implements MovementRule {
                             .filter(some -> guessable.contains(some.ref()))
                             .toList()));
             if (!byNumbers.isEmpty()) {
-                blocked.addAll(reads.confirmed(
-                        self, session -> ofOthers(session, share.party().id(), byNumbers, guessable)));
+                blocked.addAll(
+                        reads.confirmed(self, () -> ofOthers(share.party().id(), byNumbers, guessable)));
             }
         }
         return BlockedGoods.refusals(blocked);
     }
 
     /** The custodian of a sold item is its seller. */
-    private static List<BlockedGoods> ofOthers(Session session, String party, Pieces named, Set<String> guessable) {
-        RunBuffer certified = new RunBuffer(session, RunQueries.READ_MODEL);
+    private List<BlockedGoods> ofOthers(String party, Pieces named, Set<String> guessable) {
+        RunBuffer certified = new RunBuffer(readModelQueries, runTableRepository, RunTable.READ_MODEL);
         certified.preload(named.items());
         Pieces own = Pieces.of(named.stretches().stream()
                 .flatMap(some -> certified.within(some.ref(), some.span()).stream()

@@ -5,13 +5,11 @@ import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
-import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.sync.readmodel.KnownRecalls;
 import com.jitrace.chain.entry.Act;
@@ -19,10 +17,8 @@ import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Recalled goods cannot be sold, and are shipped only back: to their brand, their maker, a party that had them before, or another site of their holder. */
 @ApplicationScoped
@@ -32,6 +28,7 @@ class RecallRule implements MovementRule {
     private final SelectionResolver resolver;
     private final Databases databases;
     private final KnownRecalls known;
+    private final MovementRuleQueries movementRuleQueries;
 
     @Inject
     RecallRule(
@@ -39,12 +36,14 @@ class RecallRule implements MovementRule {
             Projector projector,
             SelectionResolver resolver,
             Databases databases,
-            KnownRecalls known) {
+            KnownRecalls known,
+            MovementRuleQueries movementRuleQueries) {
         this.known = known;
         this.resolver = resolver;
         this.databases = databases;
         this.recalled = recalled;
         this.projector = projector;
+        this.movementRuleQueries = movementRuleQueries;
     }
 
     @Override
@@ -77,10 +76,9 @@ class RecallRule implements MovementRule {
     }
 
     private boolean mayBeRecalled(BrandShare share) {
-        return databases.read(
+        return databases.readOnly(
                 share.party().tenant(),
-                session -> known.anyInForce(
-                        session,
+                () -> known.anyInForce(
                         share.products(),
                         share.items().stream().map(BatchItems::batch).collect(Collectors.toSet())));
     }
@@ -91,26 +89,10 @@ class RecallRule implements MovementRule {
         }
         return resolver.opened(self, share).stream()
                 .flatMap(items -> recalled.among(self, items).stream())
-                .filter(one -> !databases.of(
+                .filter(one -> !databases.inTransaction(
                         share.party().tenant(),
-                        session -> isBack(session, one.goods(), share.party().id(), addressee)))
+                        () -> movementRuleQueries.isBack(
+                                one.goods(), share.party().id(), addressee)))
                 .map(one -> new BlockedGoods(BlockReason.ONLY_BACK, one.goods(), one.other(), one.remedy()));
-    }
-
-    /** Judged in the brand's read model, which has every step. */
-    private static boolean isBack(Session session, NamedGoods goods, String sender, String addressee) {
-        if (Sql.of("SELECT COUNT(*) FROM rm_batch WHERE ref = ? AND brand = ?", goods.ref(), addressee)
-                        .number(session)
-                > 0) {
-            return true;
-        }
-        Map<String, Long> firstSteps = Sql.of(
-                        "SELECT author, MIN(leaf_index) FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
-                                + " AND act IN ('commission', 'release', 'receive') GROUP BY author",
-                        goods.ref(),
-                        goods.last(),
-                        goods.first())
-                .sums(session);
-        return firstSteps.getOrDefault(addressee, Long.MAX_VALUE) < firstSteps.getOrDefault(sender, Long.MAX_VALUE);
     }
 }

@@ -1,27 +1,39 @@
 package com.jitrace.app.goods.movement.rule;
 
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.RunRepository;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.List;
 import java.util.function.Function;
-import org.hibernate.Session;
+import java.util.stream.Stream;
 
 /** Finds the items of some shares whose runs in the brand's database fit a condition. */
-final class ShareRunQueries {
-    private ShareRunQueries() {}
+@Dependent
+class ShareRunQueries {
+
+    private final RunRepository runRepository;
+
+    @Inject
+    ShareRunQueries(RunRepository runRepository) {
+        this.runRepository = runRepository;
+    }
 
     /** @param condition on the lot of the run {@code r}, or on a status other than released and sold */
-    static List<NamedGoods> where(Session session, List<BrandShare> shares, Sql condition) {
-        return among(shares, condition, new RunRepository(session)::where);
+    List<NamedGoods> where(List<BrandShare> shares, Sql condition) {
+        return among(shares, condition, runRepository::where);
     }
 
     /** @param condition on the run {@code r} */
-    static List<NamedGoods> releasedWhere(Session session, List<BrandShare> shares, Sql condition) {
-        return among(shares, Sql.of("r.status = 'released' AND ?", condition), new RunRepository(session)::unmarkedWhere);
+    List<NamedGoods> releasedWhere(List<BrandShare> shares, Sql condition) {
+        return among(shares, Sql.of("r.status = 'released' AND ?", condition), runRepository::unmarkedWhere);
     }
 
     private static List<NamedGoods> among(List<BrandShare> shares, Sql condition, Function<Sql, List<ItemRun>> query) {
@@ -34,5 +46,9 @@ final class ShareRunQueries {
                 .map(some -> NamedGoods.items(
                         some.ref(), some.span().first(), some.span().last()))
                 .toList();
+    }
+
+    Stream<BlockedGoods> blocked(Movement movement, BlockReason why, String condition) {
+        return where(movement.shares(), Sql.of(condition)).stream().map(goods -> BlockedGoods.of(why, goods, ""));
     }
 }

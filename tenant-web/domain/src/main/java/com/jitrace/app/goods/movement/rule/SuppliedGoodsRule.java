@@ -21,10 +21,12 @@ import java.util.List;
 @ApplicationScoped
 class SuppliedGoodsRule implements MovementRule {
     private final Databases databases;
+    private final SupplyLinkQueries supplyLinkQueries;
 
     @Inject
-    SuppliedGoodsRule(Databases databases) {
+    SuppliedGoodsRule(Databases databases, SupplyLinkQueries supplyLinkQueries) {
         this.databases = databases;
+        this.supplyLinkQueries = supplyLinkQueries;
     }
 
     @Override
@@ -49,8 +51,7 @@ class SuppliedGoodsRule implements MovementRule {
         Run.Span span = new Run.Span(
                 items.ranges().ranges().getFirst().first(), items.ranges().last());
         return Pieces.of(
-                        items.batch(),
-                        databases.read(brand, session -> new SupplyLinkQueries(session).supplied(items.batch(), span)))
+                        items.batch(), databases.readOnly(brand, () -> supplyLinkQueries.supplied(items.batch(), span)))
                 .and(Pieces.ofItems(List.of(items)));
     }
 }

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.suspension.SuspensionQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
@@ -15,10 +16,12 @@ import java.util.List;
 @ApplicationScoped
 class SuspendedBrandRule implements MovementRule {
     private final Databases databases;
+    private final SuspensionQueries suspensionQueries;
 
     @Inject
-    SuspendedBrandRule(Databases databases) {
+    SuspendedBrandRule(Databases databases, SuspensionQueries suspensionQueries) {
         this.databases = databases;
+        this.suspensionQueries = suspensionQueries;
     }
 
     @Override
@@ -31,7 +34,7 @@ class SuspendedBrandRule implements MovementRule {
         boolean suspended = movement.shares().stream()
                 .map(share -> share.party().tenant())
                 .distinct()
-                .anyMatch(brand -> databases.read(brand, Suspension::isInForce));
+                .anyMatch(brand -> databases.readOnly(brand, suspensionQueries::isInForce));
         return suspended ? List.of(new Refusal("", Suspension.REFUSAL)) : List.of();
     }
 }

@@ -4,10 +4,9 @@ import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.Act;
 import java.util.Map;
-import org.hibernate.Session;
 
 /** Knows which of a brand's own items may not leave its works yet; the assembly implements it. */
 public interface UnfinishedGoods {
     /** The obstacles for shipping or selling items first…last of a batch, by index; other items may leave. */
-    Map<Integer, BlockReason> among(Session session, Act act, String ref, Run.Span items);
+    Map<Integer, BlockReason> among(Act act, String ref, Run.Span items);
 }

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.hibernate.Session;
 
 /** Keeps a brand's unfinished items from being shipped or sold, loose or packed. */
 @ApplicationScoped
@@ -47,10 +46,10 @@ class UnfinishedRule implements MovementRule {
         if (movement.shares().stream().noneMatch(BrandShare::own)) {
             return List.of();
         }
-        return BlockedGoods.refusals(reads.confirmed(self, session -> among(session, movement)));
+        return BlockedGoods.refusals(reads.confirmed(self, () -> among(movement)));
     }
 
-    private List<BlockedGoods> among(Session session, Movement movement) {
+    private List<BlockedGoods> among(Movement movement) {
         Map<String, BitSet> named = new TreeMap<>();
         for (BrandShare share :
                 movement.shares().stream().filter(BrandShare::own).toList()) {
@@ -63,7 +62,6 @@ class UnfinishedRule implements MovementRule {
         return named.entrySet().stream()
                 .flatMap(batch -> unfinished
                         .among(
-                                session,
                                 movement.act(),
                                 batch.getKey(),
                                 new Run.Span(

@@ -5,7 +5,6 @@ import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -15,10 +14,12 @@ import java.util.List;
 @ApplicationScoped
 class WithdrawnProductRule implements MovementRule {
     private final Databases databases;
+    private final MovementRuleQueries movementRuleQueries;
 
     @Inject
-    WithdrawnProductRule(Databases databases) {
+    WithdrawnProductRule(Databases databases, MovementRuleQueries movementRuleQueries) {
         this.databases = databases;
+        this.movementRuleQueries = movementRuleQueries;
     }
 
     @Override
@@ -28,13 +29,8 @@ class WithdrawnProductRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        Sql names = Sql.of(
-                "SELECT name FROM product WHERE withdrawn = 1 AND id IN (?)",
-                movement.shares().stream()
-                        .flatMap(share -> share.products().stream())
-                        .distinct()
-                        .toList());
-        return databases.of(self, names::texts).stream()
+
+        return databases.inTransaction(self, () -> movementRuleQueries.withdrawnNames(movement)).stream()
                 .map(name -> new Refusal("", "product.is-withdrawn").withArguments(name))
                 .toList();
     }

@@ -22,7 +22,8 @@ public final class LabelledRelease {
                 label.lot(),
                 new LotDays(day(label.made(), faults), day(label.expires(), faults), day(label.bestBefore(), faults)));
         stated.lot()
-                .filter(lot -> printed.lot().isPresent() && !LotRepository.tidy(lot).equalsIgnoreCase(LotRepository.tidy(label.lot())))
+                .filter(lot -> printed.lot().isPresent()
+                        && !LotRepository.tidy(lot).equalsIgnoreCase(LotRepository.tidy(label.lot())))
                 .ifPresent(lot ->
                         faults.accept(new Refusal("", "capture.label-other-lot").withArguments(label.lot(), lot)));
         Optional<String> lot = stated.lot().or(printed::lot);

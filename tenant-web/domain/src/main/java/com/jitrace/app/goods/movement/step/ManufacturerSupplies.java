@@ -5,7 +5,6 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.chain.entry.BatchItems;
 import java.util.List;
-import org.hibernate.Session;
 
 /** The customer's side of an {@link Action.Supply}, whose own entry only sells the goods. */
 public interface ManufacturerSupplies {
@@ -16,5 +15,5 @@ public interface ManufacturerSupplies {
     List<Refusal> refusals(Action.Supply supply, PlaceInput where, List<BatchItems> items);
 
     /** @param sale the rows of the outbox that this transaction has written */
-    void begin(Session session, Action.Supply supply, PlaceInput where, List<BatchItems> items, List<Long> sale);
+    void begin(Action.Supply supply, PlaceInput where, List<BatchItems> items, List<Long> sale);
 }

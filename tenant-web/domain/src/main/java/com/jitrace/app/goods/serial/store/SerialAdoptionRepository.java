@@ -7,15 +7,25 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
 /** The adoptions of a brand with their blocks and trees, in the caller's session. */
-public record SerialAdoptionRepository(Session session) {
+@Dependent
+public class SerialAdoptionRepository {
     public static final List<String> EXPORTED_TABLES = List.of("serial_adoption");
     public static final QueryCache.Query<Optional<Adoption>> WEAKEST = new QueryCache.Query<>("serial_adoption");
+
+    private final Session session;
+
+    @Inject
+    SerialAdoptionRepository(Session session) {
+        this.session = session;
+    }
 
     public void add(Adoption one) {
         Sql.of(

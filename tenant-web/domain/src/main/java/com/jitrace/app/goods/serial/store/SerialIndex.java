@@ -10,12 +10,12 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
-import com.jitrace.app.sync.readmodel.RunQueries;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunTableRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -29,7 +29,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Finds the items of adopted serials, as far as the reader may know them. */
 @ApplicationScoped
@@ -44,6 +43,10 @@ public class SerialIndex {
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
     private final Clock clock;
+    private final SerialAdoptionRepository serialAdoptionRepository;
+    private final SerialIndexRepository serialIndexRepository;
+    private final SupplyLinkQueries supplyLinkQueries;
+    private final RunTableRepository runTableRepository;
 
     @Inject
     SerialIndex(
@@ -52,49 +55,46 @@ public class SerialIndex {
             SerialTexts texts,
             ReadModelQueries readModelQueries,
             QueryCache cache,
-            Clock clock) {
+            Clock clock,
+            SerialAdoptionRepository serialAdoptionRepository,
+            SerialIndexRepository serialIndexRepository,
+            SupplyLinkQueries supplyLinkQueries,
+            RunTableRepository runTableRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.texts = texts;
         this.readModelQueries = readModelQueries;
         this.cache = cache;
         this.clock = clock;
+        this.serialAdoptionRepository = serialAdoptionRepository;
+        this.serialIndexRepository = serialIndexRepository;
+        this.supplyLinkQueries = supplyLinkQueries;
+        this.runTableRepository = runTableRepository;
     }
 
     /** Empty for a batch without serials; in a session on its brand's database. */
-    public Optional<Adoption> adoption(Session session, String ref) {
+    public Optional<Adoption> adoption(String ref) {
         return cache.get(
-                session,
                 ADOPTION,
                 List.of(ref),
-                () -> new SerialAdoptionRepository(session).find(ref).filter(one -> one.state() == Adoption.Stage.SENT));
+                () -> serialAdoptionRepository.find(ref).filter(one -> one.state() == Adoption.Stage.SENT));
     }
 
     /** For anybody. The item's block is read along, because its verdict needs it next. */
     public Optional<AdoptedItem> findRandom(OrganisationId brand, PrintedSerial serial) {
-        return databases.read(
+        return databases.readOnly(
                 brand,
-                session -> texts.secret(session, brand)
-                        .flatMap(secret -> Sql.of(
-                                        "SELECT i.ref, i.item_index, b.sealed FROM serial_index i JOIN serial_adoption a ON a.ref = i.ref JOIN serial_block b ON b.ref = i.ref AND b.number = i.item_index DIV ? WHERE i.hash = ? AND i.gtin = ? AND NOT a.guessable",
-                                        SerialSecret.BLOCK_SERIALS,
-                                        secret.hasher().apply(serial.text()),
-                                        SerialIndexRepository.scope(serial))
-                                .first(
-                                        session,
-                                        row -> Map.entry(
-                                                new AdoptedItem(brand, row.getString(1), row.getInt(2)),
-                                                row.getBytes(3)))
-                                .flatMap(found -> adoption(
-                                                session, found.getKey().ref())
-                                        .map(adoption -> {
-                                            texts.remember(
-                                                    secret,
-                                                    adoption,
-                                                    found.getKey().index() / SerialSecret.BLOCK_SERIALS,
-                                                    found.getValue());
-                                            return found.getKey();
-                                        }))));
+                () -> texts.secret(brand)
+                        .flatMap(secret -> serialIndexRepository
+                                .findRandom(secret.hasher(), serial, brand)
+                                .flatMap(found -> adoption(found.getKey().ref()).map(adoption -> {
+                                    texts.remember(
+                                            secret,
+                                            adoption,
+                                            found.getKey().index() / SerialSecret.BLOCK_SERIALS,
+                                            found.getValue());
+                                    return found.getKey();
+                                }))));
     }
 
     /** For an organisation, among the serials of its brands. One that is {@link #ambiguous} is left out. Call it outside transactions. */
@@ -196,22 +196,19 @@ public class SerialIndex {
     /** Whether this organisation has supplied the item, and its maker has voided that. */
     public boolean isOfVoidedSupply(OrganisationId self, OrganisationId maker, String ref, int index) {
         List<String> parties = organisations.partyIds(self);
-        return databases.read(maker, session -> new SupplyLinkQueries(session).isVoided(parties, ref, index));
+        return databases.readOnly(maker, () -> supplyLinkQueries.isVoided(parties, ref, index));
     }
 
     private ItemState state(OrganisationId reader, AdoptedItem item) {
-        return databases.read(reader, session -> readModelQueries.state(session, item.ref(), item.index()));
+        return databases.readOnly(reader, () -> readModelQueries.state(item.ref(), item.index()));
     }
 
     /** False if no code of this brand's batch can be a serial of another brand that the organisation works for. */
     public boolean mayFindStandIns(OrganisationId self, OrganisationId brand, String ref) {
-        return databases.read(
+        return databases.readOnly(
                         brand,
-                        session -> cache.get(
-                                session,
-                                SupplyLinkQueries.ANY,
-                                List.of(ref),
-                                () -> Sql.of("SELECT ?", SupplyLinkQueries.anyOf(ref)).number(session) == 1))
+                        () -> cache.get(
+                                SupplyLinkQueries.ANY, List.of(ref), () -> serialIndexRepository.hasSupplyLinks(ref)))
                 && organisations.parties(self, PartyScope.NOT_DECLINED).stream()
                         .anyMatch(party -> !party.tenant().equals(brand));
     }
@@ -220,10 +217,10 @@ public class SerialIndex {
     private List<SerialIndexRepository.Bound> visible(Party party, Set<PrintedSerial> serials) {
         OrganisationId brand = party.tenant();
         List<SerialIndexRepository.Bound> all = databases
-                .read(
+                .readOnly(
                         brand,
-                        session -> texts.secret(session, brand)
-                                .map(secret -> new SerialIndexRepository(session).find(secret, serials))
+                        () -> texts.secret(brand)
+                                .map(secret -> serialIndexRepository.find(secret, serials))
                                 .orElse(List.of()))
                 .stream()
                 .filter(SerialIndexRepository.Bound::isSent)
@@ -231,19 +228,21 @@ public class SerialIndex {
         if (brand.equals(party.organisation()) || all.stream().noneMatch(SerialIndexRepository.Bound::guessable)) {
             return all;
         }
-        Set<SerialIndexRepository.Bound> hidden = databases.read(
+        Set<SerialIndexRepository.Bound> hidden = databases.readOnly(
                 party.organisation(),
-                session -> withStatus(
-                        session, all.stream().filter(SerialIndexRepository.Bound::guessable).toList(), ""));
+                () -> withStatus(
+                        all.stream()
+                                .filter(SerialIndexRepository.Bound::guessable)
+                                .toList(),
+                        ""));
         Set<SerialIndexRepository.Bound> toMake = hidden.isEmpty()
                 ? Set.of()
-                : databases.read(brand, session -> {
-                    Makers makers = new Makers(readModelQueries.authorisations(session), clock.millis());
+                : databases.readOnly(brand, () -> {
+                    Makers makers = new Makers(readModelQueries.authorisations(), clock.millis());
                     return withStatus(
-                            session,
                             hidden.stream()
                                     .filter(one -> makers.makes(party.id(), one.productId()))
-                                    .filter(one -> adoption(session, one.ref())
+                                    .filter(one -> adoption(one.ref())
                                             .filter(list -> list.party().isEmpty()
                                                     || list.party().equals(party.id()))
                                             .isPresent())
@@ -255,11 +254,12 @@ public class SerialIndex {
                 .toList();
     }
 
-    private static Set<SerialIndexRepository.Bound> withStatus(Session session, List<SerialIndexRepository.Bound> items, String status) {
-        RunBuffer runs = new RunBuffer(session, RunQueries.READ_MODEL);
+    private Set<SerialIndexRepository.Bound> withStatus(List<SerialIndexRepository.Bound> items, String status) {
+        RunBuffer runs = new RunBuffer(readModelQueries, runTableRepository, RunTable.READ_MODEL);
         Function<SerialIndexRepository.Bound, Run.Span> span = one -> new Run.Span(one.index(), one.index());
         items.stream()
-                .collect(Collectors.groupingBy(SerialIndexRepository.Bound::ref, Collectors.mapping(span, Collectors.toList())))
+                .collect(Collectors.groupingBy(
+                        SerialIndexRepository.Bound::ref, Collectors.mapping(span, Collectors.toList())))
                 .forEach(runs::preload);
         return items.stream()
                 .filter(one -> runs.within(one.ref(), span.apply(one))

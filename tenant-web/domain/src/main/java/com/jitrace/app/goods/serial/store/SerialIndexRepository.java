@@ -2,7 +2,11 @@ package com.jitrace.app.goods.serial.store;
 
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,7 +22,9 @@ import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** The table that leads from a serial to its item, in the caller's session. Its key lets a serial have only one. */
-public record SerialIndexRepository(Session session) {
+@Dependent
+public class SerialIndexRepository {
+
     private static final int ROWS_PER_STATEMENT_MAX = 1_000;
 
     /** @param earlier the item of the same list with that serial; empty if another list has it */
@@ -27,6 +33,13 @@ public record SerialIndexRepository(Session session) {
     /** An item that has a serial. */
     public record Bound(
             PrintedSerial serial, String ref, int index, String productId, boolean guessable, boolean isSent) {}
+
+    private final Session session;
+
+    @Inject
+    SerialIndexRepository(Session session) {
+        this.session = session;
+    }
 
     /** Repeatable. It inserts in the order of the key, so that each page of the table is written once, and stops at the first duplicate. */
     public Optional<Duplicate> add(Adoption adoption, List<IndexEntry> entries) {
@@ -91,7 +104,10 @@ public record SerialIndexRepository(Session session) {
                     .andIf(
                             some.stream().allMatch(PrintedSerial::hasGtin),
                             "i.gtin IN (?)",
-                            some.stream().map(SerialIndexRepository::scope).distinct().toList());
+                            some.stream()
+                                    .map(SerialIndexRepository::scope)
+                                    .distinct()
+                                    .toList());
             found.addAll(Sql.of(
                             "SELECT IF(a.with_gtin, a.gtin, ''), i.hash, i.ref, i.item_index, a.product_id, a.guessable, a.state = 'SENT' FROM serial_index i STRAIGHT_JOIN serial_adoption a ON a.ref = i.ref WHERE a.state <> 'GIVEN_UP' AND ?",
                             wanted)
@@ -135,5 +151,22 @@ public record SerialIndexRepository(Session session) {
         return IntStream.iterate(0, from -> from < all.size(), from -> from + ROWS_PER_STATEMENT_MAX)
                 .mapToObj(from -> all.subList(from, Math.min(all.size(), from + ROWS_PER_STATEMENT_MAX)))
                 .toList();
+    }
+
+    Optional<Map.Entry<SerialIndex.AdoptedItem, byte[]>> findRandom(
+            Function<String, byte[]> hasher, PrintedSerial serial, OrganisationId brand) {
+        return Sql.of(
+                        "SELECT i.ref, i.item_index, b.sealed FROM serial_index i JOIN serial_adoption a ON a.ref = i.ref JOIN serial_block b ON b.ref = i.ref AND b.number = i.item_index DIV ? WHERE i.hash = ? AND i.gtin = ? AND NOT a.guessable",
+                        SerialSecret.BLOCK_SERIALS,
+                        hasher.apply(serial.text()),
+                        SerialIndexRepository.scope(serial))
+                .first(
+                        session,
+                        row -> Map.entry(
+                                new SerialIndex.AdoptedItem(brand, row.getString(1), row.getInt(2)), row.getBytes(3)));
+    }
+
+    boolean hasSupplyLinks(String ref) {
+        return Sql.of("SELECT ?", SupplyLinkQueries.anyOf(ref)).number(session) == 1;
     }
 }

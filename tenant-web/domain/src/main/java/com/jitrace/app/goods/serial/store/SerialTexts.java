@@ -11,7 +11,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,59 +37,55 @@ public class SerialTexts {
             .executor(Runnable::run)
             .build();
     private final Keyring keyring;
+    private final Session session;
+    private final SerialTextRepository serialTextRepository;
 
     @Inject
-    SerialTexts(Keyring keyring) {
+    SerialTexts(Keyring keyring, Session session, SerialTextRepository serialTextRepository) {
         this.keyring = keyring;
+        this.session = session;
+        this.serialTextRepository = serialTextRepository;
     }
 
     /** Commit it before the secret is read, so that none is cached that is rolled back. */
-    public boolean createSecret(Session session, OrganisationId brand) {
+    public boolean createSecret(OrganisationId brand) {
         Sql.of(
                         "INSERT INTO serial_key (id, wrapped_key) VALUES (1, ?) ON DUPLICATE KEY UPDATE id = id",
-                        keyring.wrapSecret(session, brand, KEY_KIND, "", keyring.newKey()))
+                        keyring.wrapSecret(brand, KEY_KIND, "", keyring.newKey()))
                 .execute(session);
         return true;
     }
 
     /** Empty for a brand that never adopted a serial. */
-    public Optional<SerialSecret> secret(Session session, OrganisationId brand) {
+    public Optional<SerialSecret> secret(OrganisationId brand) {
         return Optional.ofNullable(secrets.getIfPresent(brand))
-                .or(() -> Sql.of("SELECT wrapped_key FROM serial_key")
-                        .first(session, row -> row.getBytes(1))
-                        .map(wrapped -> {
-                            SerialSecret secret =
-                                    new SerialSecret(keyring.unwrapSecret(session, brand, KEY_KIND, "", wrapped));
-                            secrets.put(brand, secret);
-                            return secret;
-                        }));
+                .or(() -> serialTextRepository.wrappedKey().map(wrapped -> {
+                    SerialSecret secret = new SerialSecret(keyring.unwrapSecret(brand, KEY_KIND, "", wrapped));
+                    secrets.put(brand, secret);
+                    return secret;
+                }));
     }
 
-    public List<SerialRow> block(Session session, OrganisationId brand, Adoption adoption, int number) {
+    public List<SerialRow> block(OrganisationId brand, Adoption adoption, int number) {
         return blocks.get(
                 new BlockName(adoption.anchor(), number),
                 name -> Objects.requireNonNull(
-                        blocks(session, brand, adoption, number, 1).get(number)));
+                        blocks(brand, adoption, number, 1).get(number)));
     }
 
     /** By their numbers. */
     public NavigableMap<Integer, List<SerialRow>> blocks(
-            Session session, OrganisationId brand, Adoption adoption, int first, int blocksMax) {
-        SerialSecret secret = secret(session, brand).orElseThrow();
+            OrganisationId brand, Adoption adoption, int first, int blocksMax) {
+        SerialSecret secret = secret(brand).orElseThrow();
         NavigableMap<Integer, List<SerialRow>> all = new TreeMap<>();
-        Sql.of(
-                        "SELECT number, sealed FROM serial_block WHERE ref = ? AND number >= ? ORDER BY number LIMIT ?",
-                        adoption.ref(),
-                        first,
-                        blocksMax)
-                .list(session, row -> Map.entry(row.getInt(1), row.getBytes(2)))
+        serialTextRepository
+                .blocks(adoption.ref(), first, blocksMax)
                 .forEach(block -> all.put(block.getKey(), secret.open(adoption, block.getKey(), block.getValue())));
         return all;
     }
 
-    public SerialRow ofItem(Session session, OrganisationId brand, Adoption adoption, int index) {
-        return block(session, brand, adoption, index / SerialSecret.BLOCK_SERIALS)
-                .get(index % SerialSecret.BLOCK_SERIALS);
+    public SerialRow ofItem(OrganisationId brand, Adoption adoption, int index) {
+        return block(brand, adoption, index / SerialSecret.BLOCK_SERIALS).get(index % SerialSecret.BLOCK_SERIALS);
     }
 
     void remember(SerialSecret secret, Adoption adoption, int number, byte[] sealed) {

@@ -14,6 +14,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.hibernate.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +43,10 @@ class AnchoringEventsTest {
                 application.the(CaptureSenders.class),
                 new NoteAuthors(application.the(Organisations.class), new ChainRules(3)),
                 application.the(Outbox.class),
-                application.the(CaptureEndings.class)));
+                application.the(CaptureEndings.class),
+                application.the(Session.class),
+                application.the(EpcisAnchorRepository.class),
+                application.the(EpcisCaptureRepository.Factory.class)));
 
         assertThat(job(id).running()).isFalse();
         assertThat(job(id).committed()).isFalse();

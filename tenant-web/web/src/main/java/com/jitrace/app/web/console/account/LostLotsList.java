@@ -38,7 +38,8 @@ public class LostLotsList implements WorkWaiting {
     private boolean cutOff;
 
     @Inject
-    LostLotsList(LostLots lostLots, RestorePage page, GoodsNameQueries goodsNameQueries, CurrentUser user, Shell shell) {
+    LostLotsList(
+            LostLots lostLots, RestorePage page, GoodsNameQueries goodsNameQueries, CurrentUser user, Shell shell) {
         this.lostLots = lostLots;
         this.page = page;
         this.goodsNameQueries = goodsNameQueries;

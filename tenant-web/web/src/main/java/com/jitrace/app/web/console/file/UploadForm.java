@@ -55,6 +55,7 @@ public class UploadForm {
     private final UnitOfWork unitOfWork;
     private final Shell shell;
     private final ArchiveService archiveService;
+    private final MovementImporter movementImporter;
 
     @Inject
     UploadForm(
@@ -62,12 +63,14 @@ public class UploadForm {
             PlaceField placeField,
             UnitOfWork unitOfWork,
             Shell shell,
-            ArchiveService archiveService) {
+            ArchiveService archiveService,
+            MovementImporter movementImporter) {
         this.archiveService = archiveService;
         this.importing = importing;
         this.placeField = placeField;
         this.unitOfWork = unitOfWork;
         this.shell = shell;
+        this.movementImporter = movementImporter;
     }
 
     /** For a kind without options. */
@@ -173,7 +176,7 @@ public class UploadForm {
     }
 
     public List<SelectItem> acts() {
-        return MovementImporter.actsOf(unitOfWork).stream()
+        return movementImporter.actsOf(unitOfWork).stream()
                 .map(one -> new SelectItem(one, shell.say(actKey(one))))
                 .toList();
     }

@@ -23,7 +23,12 @@ public class CodeOrderRows {
     private final Shell shell;
 
     @Inject
-    CodeOrderRows(ProductListQueries productListQueries, GoodsNameQueries goodsNameQueries, Submissions submissions, Jobs jobs, Shell shell) {
+    CodeOrderRows(
+            ProductListQueries productListQueries,
+            GoodsNameQueries goodsNameQueries,
+            Submissions submissions,
+            Jobs jobs,
+            Shell shell) {
         this.productListQueries = productListQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.submissions = submissions;

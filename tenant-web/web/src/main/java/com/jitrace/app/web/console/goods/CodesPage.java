@@ -30,7 +30,12 @@ public class CodesPage {
     private long left = -1;
 
     @Inject
-    CodesPage(OrderingCodes ordering, ProductListQueries productListQueries, Shell shell, Here here, CodeOrderRows orderRows) {
+    CodesPage(
+            OrderingCodes ordering,
+            ProductListQueries productListQueries,
+            Shell shell,
+            Here here,
+            CodeOrderRows orderRows) {
         this.ordering = ordering;
         this.productListQueries = productListQueries;
         this.shell = shell;

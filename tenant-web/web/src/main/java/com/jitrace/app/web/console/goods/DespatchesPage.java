@@ -31,7 +31,12 @@ public class DespatchesPage {
     private final Shell shell;
 
     @Inject
-    DespatchesPage(DespatchQueries despatchQueries, GoodsNameQueries goodsNameQueries, CurrentUser user, Here here, Shell shell) {
+    DespatchesPage(
+            DespatchQueries despatchQueries,
+            GoodsNameQueries goodsNameQueries,
+            CurrentUser user,
+            Here here,
+            Shell shell) {
         this.despatchQueries = despatchQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
@@ -89,7 +94,8 @@ public class DespatchesPage {
     /** A number that several despatches have would not name this one. */
     public String countAddress(Despatch despatch) {
         return "/console/incoming.xhtml?open=count&despatch="
-                + here.encoded(despatchQueries.list(despatch.name(), false, 0).size() == 1 ? despatch.name() : despatch.id());
+                + here.encoded(
+                        despatchQueries.list(despatch.name(), false, 0).size() == 1 ? despatch.name() : despatch.id());
     }
 
     public boolean hasSurplus(Despatch despatch) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.adoption.SerialAdoptionQueries;
 import com.jitrace.app.goods.adoption.PermittingSerials;
+import com.jitrace.app.goods.adoption.SerialAdoptionQueries;
 import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -37,7 +37,12 @@ public class SerialsPage {
     private final Shell shell;
 
     @Inject
-    SerialsPage(SerialAdoptionQueries serialAdoptionQueries, PermittingSerials permitting, CurrentUser user, Here here, Shell shell) {
+    SerialsPage(
+            SerialAdoptionQueries serialAdoptionQueries,
+            PermittingSerials permitting,
+            CurrentUser user,
+            Here here,
+            Shell shell) {
         this.serialAdoptionQueries = serialAdoptionQueries;
         this.permitting = permitting;
         this.user = user;

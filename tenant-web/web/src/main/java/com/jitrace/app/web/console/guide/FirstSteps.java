@@ -26,7 +26,11 @@ public class FirstSteps {
 
     @Inject
     FirstSteps(
-            ProductListQueries productListQueries, GoodsNameQueries goodsNameQueries, Navigation navigation, GuidePage guide, ApprovingAlone alone) {
+            ProductListQueries productListQueries,
+            GoodsNameQueries goodsNameQueries,
+            Navigation navigation,
+            GuidePage guide,
+            ApprovingAlone alone) {
         this.productListQueries = productListQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.navigation = navigation;
@@ -55,7 +59,8 @@ public class FirstSteps {
                         new FirstStep("colleague", !alone.isAlone(), "/console/team.xhtml"),
                         new FirstStep(
                                 "partner",
-                                goodsNameQueries.parties().size() > goodsNameQueries.ownParties().size(),
+                                goodsNameQueries.parties().size()
+                                        > goodsNameQueries.ownParties().size(),
                                 "/console/partners.xhtml?open=admit"));
     }
 }

@@ -2,10 +2,10 @@ package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.insight.stock.CountingRecalled;
 import com.jitrace.app.insight.stock.GoodsFilter;
+import com.jitrace.app.insight.stock.GoodsListQueries;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.GoodsRow;
 import com.jitrace.app.insight.stock.KnownLots;
-import com.jitrace.app.insight.stock.GoodsNameQueries;
-import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
@@ -28,7 +28,12 @@ public class GoodsLines {
     private final KnownLots knownLots;
 
     @Inject
-    GoodsLines(GoodsListQueries goodsListQueries, CountingRecalled recalls, GoodsNameQueries goodsNameQueries, Phrases phrases, KnownLots knownLots) {
+    GoodsLines(
+            GoodsListQueries goodsListQueries,
+            CountingRecalled recalls,
+            GoodsNameQueries goodsNameQueries,
+            Phrases phrases,
+            KnownLots knownLots) {
         this.knownLots = knownLots;
         this.goodsListQueries = goodsListQueries;
         this.recalls = recalls;

@@ -4,8 +4,8 @@ import com.ibm.icu.text.Collator;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.insight.stock.GoodsFilter;
-import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.GoodsListQueries;
+import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
@@ -39,7 +39,12 @@ public class GoodsList {
     private long movable = -1;
 
     @Inject
-    GoodsList(GoodsListQueries goodsListQueries, GoodsNameQueries goodsNameQueries, Here here, Shell shell, GoodsLines lines) {
+    GoodsList(
+            GoodsListQueries goodsListQueries,
+            GoodsNameQueries goodsNameQueries,
+            Here here,
+            Shell shell,
+            GoodsLines lines) {
         this.goodsListQueries = goodsListQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.here = here;

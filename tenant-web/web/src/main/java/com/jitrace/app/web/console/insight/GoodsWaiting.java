@@ -29,7 +29,12 @@ class GoodsWaiting implements WorkWaiting {
     private final Shell shell;
 
     @Inject
-    GoodsWaiting(GoodsListQueries goodsListQueries, CustomersPage customers, Navigation navigation, Clock clock, Shell shell) {
+    GoodsWaiting(
+            GoodsListQueries goodsListQueries,
+            CustomersPage customers,
+            Navigation navigation,
+            Clock clock,
+            Shell shell) {
         this.goodsListQueries = goodsListQueries;
         this.customers = customers;
         this.navigation = navigation;

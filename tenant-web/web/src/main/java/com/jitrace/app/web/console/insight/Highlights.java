@@ -26,7 +26,11 @@ public class Highlights {
     private @Nullable List<OverviewQueries.CheckedItem> checked;
 
     @Inject
-    Highlights(ChangeMarkQueries changeMarkQueries, OverviewQueries overviewQueries, GoodsNameQueries goodsNameQueries, Here here) {
+    Highlights(
+            ChangeMarkQueries changeMarkQueries,
+            OverviewQueries overviewQueries,
+            GoodsNameQueries goodsNameQueries,
+            Here here) {
         this.changeMarkQueries = changeMarkQueries;
         this.overviewQueries = overviewQueries;
         this.goodsNameQueries = goodsNameQueries;

@@ -150,7 +150,10 @@ public class NumbersPage {
                 days(), here.text(here.page().equals("product") ? "id" : "product"), here.text("place"));
         return switch (by) {
             case "product" ->
-                largestFirst(lines(overviewQueries.byProduct(cut), GoodsNameQueries.BatchProduct::id, GoodsNameQueries.BatchProduct::name));
+                largestFirst(lines(
+                        overviewQueries.byProduct(cut),
+                        GoodsNameQueries.BatchProduct::id,
+                        GoodsNameQueries.BatchProduct::name));
             case "partner" -> largestFirst(lines(overviewQueries.byHolder(cut), party -> party, phrases::party));
             case "time" ->
                 lines(new TreeMap<>(overviewQueries.byDay(cut)).descendingMap(), day -> "", LocalDate::toString)

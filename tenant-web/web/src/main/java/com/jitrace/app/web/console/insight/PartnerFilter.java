@@ -57,7 +57,8 @@ public class PartnerFilter {
     }
 
     private FilterOption numbered(FilterOption option) {
-        return goodsNameQueries.directory()
+        return goodsNameQueries
+                .directory()
                 .find(option.value())
                 .map(entry ->
                         new FilterOption(entry.party(), entry.asAddressee().label()))

@@ -54,6 +54,8 @@ public class UnitsList {
     }
 
     private String state(String addressee) {
-        return addressee.isEmpty() ? ItemState.RELEASED : goodsNameQueries.ownParties().contains(addressee) ? "incoming" : "way";
+        return addressee.isEmpty()
+                ? ItemState.RELEASED
+                : goodsNameQueries.ownParties().contains(addressee) ? "incoming" : "way";
     }
 }

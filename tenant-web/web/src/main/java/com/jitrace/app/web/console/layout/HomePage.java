@@ -29,7 +29,12 @@ public class HomePage {
     private final OwnTradeQueries ownTradeQueries;
 
     @Inject
-    HomePage(CurrentUser user, Notifications notifications, Shell shell, OpenTasks tasks, OwnTradeQueries ownTradeQueries) {
+    HomePage(
+            CurrentUser user,
+            Notifications notifications,
+            Shell shell,
+            OpenTasks tasks,
+            OwnTradeQueries ownTradeQueries) {
         this.ownTradeQueries = ownTradeQueries;
         this.user = user;
         this.notifications = notifications;

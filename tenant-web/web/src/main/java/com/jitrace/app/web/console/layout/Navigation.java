@@ -55,7 +55,12 @@ public class Navigation {
     private @Nullable List<Menu.Section> sections;
 
     @Inject
-    Navigation(CurrentUser user, ChangeMarkQueries changeMarkQueries, Here here, Shell shell, OwnTradeQueries ownTradeQueries) {
+    Navigation(
+            CurrentUser user,
+            ChangeMarkQueries changeMarkQueries,
+            Here here,
+            Shell shell,
+            OwnTradeQueries ownTradeQueries) {
         this.ownTradeQueries = ownTradeQueries;
         this.user = user;
         this.changeMarkQueries = changeMarkQueries;

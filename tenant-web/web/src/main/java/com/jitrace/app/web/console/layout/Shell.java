@@ -47,7 +47,12 @@ public class Shell {
     private String notice = "";
 
     @Inject
-    Shell(CurrentUser user, SigningIn desk, OwnTradeQueries ownTradeQueries, WebSettings settings, PasskeySignIn passkeySignIn) {
+    Shell(
+            CurrentUser user,
+            SigningIn desk,
+            OwnTradeQueries ownTradeQueries,
+            WebSettings settings,
+            PasskeySignIn passkeySignIn) {
         this.user = user;
         this.desk = desk;
         this.ownTradeQueries = ownTradeQueries;

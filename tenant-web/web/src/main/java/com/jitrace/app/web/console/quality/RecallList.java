@@ -34,7 +34,12 @@ public class RecallList {
     private @Nullable List<Recalling.Requested> waiting;
 
     @Inject
-    RecallList(Recalling recalling, AnsweringRecalls answering, GoodsNameQueries goodsNameQueries, Here here, Shell shell) {
+    RecallList(
+            Recalling recalling,
+            AnsweringRecalls answering,
+            GoodsNameQueries goodsNameQueries,
+            Here here,
+            Shell shell) {
         this.recalling = recalling;
         this.answering = answering;
         this.goodsNameQueries = goodsNameQueries;

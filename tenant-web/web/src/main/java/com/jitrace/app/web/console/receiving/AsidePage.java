@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.receiving;
 
 import com.jitrace.app.supply.receiving.ClearingGates;
-import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.supply.receiving.OverridingDecisions;
+import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.ListAddress;

@@ -6,7 +6,7 @@ import com.jitrace.app.supply.decision.Decision;
 import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanRequest;
-import com.jitrace.app.supply.receiving.DecidedScanRepository;
+import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.OpeningGates;
 import com.jitrace.app.supply.receiving.ScanningParts;
@@ -75,7 +75,7 @@ public class ReceivePage {
 
     private final OpeningGates gates;
     private final ScanningParts scanning;
-    private final DecidedScanRepository decidedScanRepository;
+    private final DecidedScanQueries decidedScanQueries;
     private final TakingSnapshots snapshots;
     private final Shell shell;
 
@@ -84,10 +84,14 @@ public class ReceivePage {
 
     @Inject
     ReceivePage(
-            OpeningGates gates, ScanningParts scanning, DecidedScanRepository decidedScanRepository, TakingSnapshots snapshots, Shell shell) {
+            OpeningGates gates,
+            ScanningParts scanning,
+            DecidedScanQueries decidedScanQueries,
+            TakingSnapshots snapshots,
+            Shell shell) {
         this.gates = gates;
         this.scanning = scanning;
-        this.decidedScanRepository = decidedScanRepository;
+        this.decidedScanQueries = decidedScanQueries;
         this.snapshots = snapshots;
         this.shell = shell;
     }
@@ -234,12 +238,12 @@ public class ReceivePage {
     }
 
     public List<Row> rows() {
-        return decidedScanRepository.newest(getGate(), Long.MAX_VALUE, ROWS).orElse(List.of()).stream()
+        return decidedScanQueries.newest(getGate(), Long.MAX_VALUE, ROWS).orElse(List.of()).stream()
                 .map(this::row)
                 .toList();
     }
 
-    private Row row(DecidedScanRepository.View view) {
+    private Row row(DecidedScanQueries.View view) {
         String when = shell.minute(view.scan().decidedAt());
         String seen = view.scan().seen();
         String title = title(view.product(), view.scan().item().isPresent() ? shell.items(seen) : seen);
@@ -254,7 +258,7 @@ public class ReceivePage {
                 sign(decision),
                 word(view.scan()),
                 String.join(" ", sentences(view.scan())),
-                decision == Decision.ACCEPT || view.standing() == DecidedScanRepository.Standing.REFUSED
+                decision == Decision.ACCEPT || view.standing() == DecidedScanQueries.Standing.REFUSED
                         ? shell.say("receiving.standing." + view.standing())
                         : "");
     }

@@ -25,13 +25,16 @@ public class CapturesPage {
     private final UnitOfWork unitOfWork;
     private final Here here;
     private final Shell shell;
+    private final MovementRoles movementRoles;
 
     @Inject
-    CapturesPage(HandlingOpenEvents handling, UnitOfWork unitOfWork, Here here, Shell shell) {
+    CapturesPage(
+            HandlingOpenEvents handling, UnitOfWork unitOfWork, Here here, Shell shell, MovementRoles movementRoles) {
         this.handling = handling;
         this.unitOfWork = unitOfWork;
         this.here = here;
         this.shell = shell;
+        this.movementRoles = movementRoles;
     }
 
     public RowSource<HandlingOpenEvents.OpenDocument> documents() {
@@ -64,7 +67,7 @@ public class CapturesPage {
     }
 
     public boolean offersSales(HandlingOpenEvents.OpenDocument document) {
-        return !document.customers().isEmpty() && MovementRoles.allow(unitOfWork, Act.SELL);
+        return !document.customers().isEmpty() && movementRoles.allow(unitOfWork, Act.SELL);
     }
 
     /** What it means to record the shipments of the document in the address as sales. */

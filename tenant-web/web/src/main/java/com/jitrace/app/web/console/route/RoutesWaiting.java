@@ -23,7 +23,12 @@ class RoutesWaiting implements WorkWaiting {
     private final HandlingOpenEvents events;
 
     @Inject
-    RoutesWaiting(RoutesPage routes, PackingOrders packing, OwnTradeQueries ownTradeQueries, Shell shell, HandlingOpenEvents events) {
+    RoutesWaiting(
+            RoutesPage routes,
+            PackingOrders packing,
+            OwnTradeQueries ownTradeQueries,
+            Shell shell,
+            HandlingOpenEvents events) {
         this.events = events;
         this.routes = routes;
         this.packing = packing;

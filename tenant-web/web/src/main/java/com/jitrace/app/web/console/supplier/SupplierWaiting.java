@@ -29,7 +29,11 @@ class SupplierWaiting implements WorkWaiting {
 
     @Inject
     SupplierWaiting(
-            OrderingParts orders, AnsweringClaims claims, ReturnsForm returns, SupplierRatingQueries supplierRatingQueries, Shell shell) {
+            OrderingParts orders,
+            AnsweringClaims claims,
+            ReturnsForm returns,
+            SupplierRatingQueries supplierRatingQueries,
+            Shell shell) {
         this.orders = orders;
         this.claims = claims;
         this.returns = returns;
@@ -67,7 +71,8 @@ class SupplierWaiting implements WorkWaiting {
                             .sum(),
                     DELIVERIES,
                     false);
-            supplierRatingQueries.newlyStopped()
+            supplierRatingQueries
+                    .newlyStopped()
                     .forEach(one -> all.add(new Todo(
                             shell.say(
                                     "purchasing.home.stopped", one.customer(), one.part(), one.held(), one.recalled()),

@@ -6,7 +6,7 @@ import com.jitrace.app.supply.assembly.CheckingItems;
 import com.jitrace.app.supply.decision.Decision;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.StandardWords;
-import com.jitrace.app.supply.receiving.DecidedScanRepository;
+import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.HoldingParts;
 import com.jitrace.app.supply.trace.Node;
@@ -26,15 +26,20 @@ public class DecisionsView {
     /** @param details reasons, measured values and the person's words */
     public record Line(long at, String what, String by, String details) {}
 
-    private final DecidedScanRepository decidedScanRepository;
+    private final DecidedScanQueries decidedScanQueries;
     private final HoldingParts holds;
     private final CheckingItems bench;
     private final CurrentUser user;
     private final Shell shell;
 
     @Inject
-    DecisionsView(DecidedScanRepository decidedScanRepository, HoldingParts holds, CheckingItems bench, CurrentUser user, Shell shell) {
-        this.decidedScanRepository = decidedScanRepository;
+    DecisionsView(
+            DecidedScanQueries decidedScanQueries,
+            HoldingParts holds,
+            CheckingItems bench,
+            CurrentUser user,
+            Shell shell) {
+        this.decidedScanQueries = decidedScanQueries;
         this.holds = holds;
         this.bench = bench;
         this.user = user;
@@ -49,7 +54,7 @@ public class DecisionsView {
         String ref = item.items().ref();
         int index = item.items().span().first();
         List<Line> lines = new ArrayList<>();
-        decidedScanRepository.about(ref, index).forEach(scan -> lines.add(line(scan)));
+        decidedScanQueries.about(ref, index).forEach(scan -> lines.add(line(scan)));
         for (PartHold hold : holds.everOn(item.state().lot(), ref, index)) {
             lines.add(new Line(
                     hold.placedAt(),

@@ -130,7 +130,8 @@ public class CaseFilesResource {
             description = "Newest first; 200 in an answer, 2,000 in all.")
     @APIResponseSchema(value = ChecksOfDay[].class, responseCode = "200")
     public Response checks(@PathParam("id") String id, @BeanParam Slice slice) {
-        List<DayChecks> days = cases.of(CaseCalls.id(id), CaseFactQueries::checks).orElseThrow(Requests::notFound);
+        List<DayChecks> days =
+                cases.of(CaseCalls.id(id), CaseFactQueries::checks).orElseThrow(Requests::notFound);
         return slice.list(ROWS_MAX, offset -> days.stream().skip(offset).toList(), ChecksOfDay::of);
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.code;
 
 import com.jitrace.app.goods.adoption.AdoptingSerials;
-import com.jitrace.app.goods.adoption.SerialAdoptionQueries;
 import com.jitrace.app.goods.adoption.PermittingSerials;
+import com.jitrace.app.goods.adoption.SerialAdoptionQueries;
 import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.goods.adoption.UploadingSerials;

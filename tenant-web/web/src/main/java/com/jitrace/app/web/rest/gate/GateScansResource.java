@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.gate;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.supply.receiving.DecidedScanRepository;
+import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.ScanningParts;
 import com.jitrace.app.supply.source.ComparingParts;
 import com.jitrace.app.text.Language;
@@ -41,7 +41,7 @@ public class GateScansResource {
     private ScanningParts scanning;
 
     @Inject
-    private DecidedScanRepository decidedScanRepository;
+    private DecidedScanQueries decidedScanQueries;
 
     @Inject
     private ComparingParts comparing;
@@ -78,7 +78,7 @@ public class GateScansResource {
                     @Parameter(description = "Only decisions with a smaller place")
                     long before,
             @QueryParam("rows") @DefaultValue("50") @Parameter(description = "How many, at most 200") int rows) {
-        return decidedScanRepository.newest(gate, before, Math.max(1, rows)).orElseThrow(Requests::notFound).stream()
+        return decidedScanQueries.newest(gate, before, Math.max(1, rows)).orElseThrow(Requests::notFound).stream()
                 .map(StoredGateDecision::of)
                 .toList();
     }

@@ -106,8 +106,9 @@ public class QuarantinedGoodsResource {
             throw Requests.refuse("FIELD_FORM", "The parameter \"page\" must be a whole number from 1 to 999999.");
         }
         int number = Integer.parseInt(page);
-        List<QuarantinedGoods> rows =
-                waitingPartQueries.page(number).stream().map(QuarantinedGoods::of).toList();
+        List<QuarantinedGoods> rows = waitingPartQueries.page(number).stream()
+                .map(QuarantinedGoods::of)
+                .toList();
         Response.ResponseBuilder answer = Response.ok(rows);
         return (rows.size() < WaitingPartQueries.ROWS_MAX
                         ? answer

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.gate;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.supply.receiving.DecidedScanRepository;
+import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.OverridingDecisions;
 import com.jitrace.app.supply.receiving.Quarantining;
 import com.jitrace.app.web.rest.Answers;
@@ -41,7 +41,7 @@ public class ScansResource {
             String approval) {}
 
     @Inject
-    private DecidedScanRepository decidedScanRepository;
+    private DecidedScanQueries decidedScanQueries;
 
     @Inject
     private Quarantining aside;
@@ -53,7 +53,7 @@ public class ScansResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "getGateDecision", summary = "Get one decision of a gate")
     public StoredGateDecision find(@PathParam("scan") String scan) {
-        return decidedScanRepository.find(scan).map(StoredGateDecision::of).orElseThrow(Requests::notFound);
+        return decidedScanQueries.find(scan).map(StoredGateDecision::of).orElseThrow(Requests::notFound);
     }
 
     @POST

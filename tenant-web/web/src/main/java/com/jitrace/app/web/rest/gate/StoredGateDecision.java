@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.gate;
 import com.jitrace.app.supply.decision.Decision;
 import com.jitrace.app.supply.decision.PartItem;
 import com.jitrace.app.supply.decision.PartUnit;
-import com.jitrace.app.supply.receiving.DecidedScanRepository;
+import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateScan;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,7 @@ public record StoredGateDecision(
         Optional<String> measured,
 
         @Schema(description = "The state on the chain; an accepted part is received only when it is FINAL")
-        Optional<DecidedScanRepository.Standing> standing,
+        Optional<DecidedScanQueries.Standing> standing,
 
         @Schema(description = "The chain's reason for a refusal, or empty")
         Optional<String> chainReason) {
@@ -77,11 +77,11 @@ public record StoredGateDecision(
         return of(scan, Optional.empty());
     }
 
-    static StoredGateDecision of(DecidedScanRepository.View view) {
+    static StoredGateDecision of(DecidedScanQueries.View view) {
         return of(view.scan(), Optional.of(view));
     }
 
-    private static StoredGateDecision of(GateScan scan, Optional<DecidedScanRepository.View> view) {
+    private static StoredGateDecision of(GateScan scan, Optional<DecidedScanQueries.View> view) {
         return new StoredGateDecision(
                 scan.clientId(),
                 scan.item().map(StoredGateDecision::name).orElse(""),
@@ -103,10 +103,10 @@ public record StoredGateDecision(
                 scan.unit().map(PartUnit::id),
                 scan.unit().map(PartUnit::parts),
                 scan.unit().map(GateUnitTrouble::of),
-                view.map(DecidedScanRepository.View::product),
+                view.map(DecidedScanQueries.View::product),
                 view.map(found -> found.scan().measured()),
-                view.map(DecidedScanRepository.View::standing),
-                view.map(DecidedScanRepository.View::chainReason));
+                view.map(DecidedScanQueries.View::standing),
+                view.map(DecidedScanQueries.View::chainReason));
     }
 
     static String name(PartItem item) {

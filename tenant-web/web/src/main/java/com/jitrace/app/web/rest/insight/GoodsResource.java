@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.insight;
 
 import com.jitrace.app.insight.stock.GoodsFilter;
-import com.jitrace.app.insight.stock.GoodsRow;
 import com.jitrace.app.insight.stock.GoodsListQueries;
+import com.jitrace.app.insight.stock.GoodsRow;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.ListPage;

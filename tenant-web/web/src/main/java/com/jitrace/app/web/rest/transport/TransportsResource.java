@@ -4,9 +4,9 @@ import com.jitrace.app.goods.transport.AddingWaypoints;
 import com.jitrace.app.goods.transport.ArrangingTransports;
 import com.jitrace.app.goods.transport.DriverLinks;
 import com.jitrace.app.goods.transport.Forwarding;
-import com.jitrace.app.goods.transport.TransportQueries;
 import com.jitrace.app.goods.transport.OpenShipment;
 import com.jitrace.app.goods.transport.Transport;
+import com.jitrace.app.goods.transport.TransportQueries;
 import com.jitrace.app.goods.transport.Waypoint;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -228,7 +228,8 @@ public class TransportsResource {
     @Operation(operationId = "changeTransport", summary = "Change forwarder or tracking number")
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response change(@PathParam("id") String id, ForwardingRequest request) {
-        return ListAnswer.of(transportQueries.find(id)
+        return ListAnswer.of(transportQueries
+                .find(id)
                 .flatMap(found -> arranging.change(id, request.over(found.transport())))
                 .orElseThrow(Requests::notFound));
     }

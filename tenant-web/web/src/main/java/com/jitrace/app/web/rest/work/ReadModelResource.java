@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.ProjectionProgress;
+import com.jitrace.app.sync.projection.ProjectionRepository;
 import com.jitrace.app.sync.projection.Projector;
-import com.jitrace.app.sync.projection.ReadModelDigest;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -45,6 +45,9 @@ public class ReadModelResource {
     @Inject
     private CurrentUser user;
 
+    @Inject
+    private ProjectionRepository projectionRepository;
+
     @GET
     @Operation(operationId = "getReadModel", summary = "Get the read model's height and digest")
     public ReadModelAnswer readModel() {
@@ -66,8 +69,8 @@ public class ReadModelResource {
 
     private ReadModelAnswer describe(OrganisationId organisation) {
         ProjectionProgress.Progress routed = progress.of(organisation);
-        long height =
-                routed.completeAt(databases.of(organisation, readModelQueries::cursor)).height();
-        return new ReadModelAnswer(height, databases.of(organisation, ReadModelDigest::of));
+        long height = routed.completeAt(databases.inTransaction(organisation, readModelQueries::cursor))
+                .height();
+        return new ReadModelAnswer(height, databases.inTransaction(organisation, projectionRepository::digest));
     }
 }

@@ -73,7 +73,8 @@ class MenuTest {
     @Test
     void aClerkBeginsAtTheGateAndAnAuditorAtTheSearch() {
         assertThat(Menu.start(with(Role.CLERK), OwnTradeQueries.Profile.PLAIN)).isEqualTo("/console/receive.xhtml");
-        assertThat(Menu.start(with(Role.AUDITOR), OwnTradeQueries.Profile.PLAIN)).isEqualTo("/console/search.xhtml");
+        assertThat(Menu.start(with(Role.AUDITOR), OwnTradeQueries.Profile.PLAIN))
+                .isEqualTo("/console/search.xhtml");
         assertThat(Menu.start(with(Role.CLERK, Role.DISTRIBUTOR), OwnTradeQueries.Profile.PLAIN))
                 .isEqualTo("/console/home.xhtml");
     }
@@ -107,8 +108,8 @@ class MenuTest {
 
     @Test
     void aTabComesWithItsFirstUseAndWhileItsPageIsOpen() {
-        OwnTradeQueries.Profile withLots =
-                new OwnTradeQueries.Profile(false, false, false, false, false, false, ZoneOffset.UTC, Set.of(Feature.LOTS));
+        OwnTradeQueries.Profile withLots = new OwnTradeQueries.Profile(
+                false, false, false, false, false, false, ZoneOffset.UTC, Set.of(Feature.LOTS));
         assertThat(Menu.at("tags", with(Role.BRAND_USER), withLots))
                 .flatMap(Menu.Section::pages)
                 .contains("lots", "tags")

@@ -167,8 +167,10 @@ class AlertsIT {
         assertThat(alerts()).isEmpty();
         check(labels, 2, "");
         int id = alerts().getFirst().getInt("id");
-        APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
-            new AlertRepository(session).decide(id, "EXPLAINED", APPLICATION.clock().millis());
+        APPLICATION.the(Databases.class).inTransaction(BRAND.organisation.id(), () -> {
+            APPLICATION
+                    .the(AlertRepository.class)
+                    .decide(id, "EXPLAINED", APPLICATION.clock().millis());
             return true;
         });
 

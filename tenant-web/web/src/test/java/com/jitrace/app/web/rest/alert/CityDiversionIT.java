@@ -295,7 +295,7 @@ class CityDiversionIT {
         OrganisationId brand = BRAND.organisation.id();
         DerivedKeys keys = APPLICATION
                 .the(Databases.class)
-                .of(brand, session -> APPLICATION.the(Keyring.class).derived(session, brand));
+                .inTransaction(brand, () -> APPLICATION.the(Keyring.class).derived(brand));
         return Stream.generate(() -> "2001:db8:" + Integer.toHexString(0xd000 + NUMBERS.incrementAndGet()) + "::1")
                 .filter(address -> SOURCE_HASHES.add(Source.of(address).hash(keys)))
                 .findFirst()

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.channel.alert.AlertCounts;
+import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.casework.WorkingOnCases;
 import com.jitrace.app.consumer.report.Answered;
 import com.jitrace.app.consumer.report.ProblemReport;
@@ -260,7 +260,9 @@ class OneSourceIT {
     private long casesOfMonthlyReport() {
         return APPLICATION
                 .the(Databases.class)
-                .read(BRAND.organisation.id(), session -> AlertCounts.between(session, 0, Long.MAX_VALUE))
+                .readOnly(
+                        BRAND.organisation.id(),
+                        () -> APPLICATION.the(AlertRepository.class).countsBetween(0, Long.MAX_VALUE))
                 .openedByPartner()
                 .getOrDefault(shop.party, 0L);
     }

@@ -336,7 +336,8 @@ class SilentPartnersIT {
 
     private Map<String, Figures> numbers() {
         return BRAND.organisation.as(
-                Role.BRAND_USER, () -> APPLICATION.the(OverviewQueries.class).byRegion(new OverviewQueries.Cut(30, product, "")));
+                Role.BRAND_USER,
+                () -> APPLICATION.the(OverviewQueries.class).byRegion(new OverviewQueries.Cut(30, product, "")));
     }
 
     private List<JsonObject> alerts() {

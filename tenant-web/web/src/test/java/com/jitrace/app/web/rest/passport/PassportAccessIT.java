@@ -59,11 +59,11 @@ class PassportAccessIT {
         });
         Map<String, String> ofPacks = APPLICATION
                 .the(Databases.class)
-                .read(
+                .readOnly(
                         MAKER.brand().organisation.id(),
-                        session -> APPLICATION
+                        () -> APPLICATION
                                 .the(PassportValues.class)
-                                .individual(session, "battery", batch.ref(), 0, 0)
+                                .individual("battery", batch.ref(), 0, 0)
                                 .getOrDefault(0, Map.of()));
         assertThat(ofPacks.keySet())
                 .containsExactlyInAnyOrderElementsOf(values.keySet().stream()

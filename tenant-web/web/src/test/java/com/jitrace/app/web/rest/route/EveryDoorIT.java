@@ -262,7 +262,9 @@ class EveryDoorIT {
                 Body.of("hook-secret", TestRoute.SECRET).in("DE-HH"))) {
             Route route = APPLICATION
                     .the(Databases.class)
-                    .of(BRAND.organisation.id(), session -> new RouteRepository(session).find(hook.id()))
+                    .inTransaction(
+                            BRAND.organisation.id(),
+                            () -> APPLICATION.the(RouteRepository.class).find(hook.id()))
                     .orElseThrow();
             return BRAND.organisation.as(
                     Role.BRAND_ADMIN,

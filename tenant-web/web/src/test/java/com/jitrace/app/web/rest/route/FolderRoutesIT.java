@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
@@ -68,7 +69,8 @@ class FolderRoutesIT {
             TestRoute.APPLICATION.the(Databases.class).of(BRAND.organisation.id(), session -> {
                 Sql.of("DELETE FROM route_receipt").execute(session);
                 Sql.of("UPDATE route SET due_at = 0").execute(session);
-                return new RouteRepository(session)
+                return TestApplication.running()
+                        .the(RouteRepository.class)
                         .takeDue(TestRoute.APPLICATION.clock().millis())
                         .orElseThrow();
             });

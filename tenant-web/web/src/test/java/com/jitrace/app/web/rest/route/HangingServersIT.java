@@ -174,8 +174,8 @@ public class HangingServersIT {
     }
 
     private static void ping(TestOrganisation organisation) {
-        APPLICATION.the(Databases.class).of(organisation.id(), session -> {
-            APPLICATION.the(Events.class).publish(session, new Ping("alert.ping", "1"));
+        APPLICATION.the(Databases.class).inTransaction(organisation.id(), () -> {
+            APPLICATION.the(Events.class).publish(new Ping("alert.ping", "1"));
             return true;
         });
     }

@@ -1,12 +1,15 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.decision.GateArrival;
+import com.jitrace.app.supply.decision.PartItem;
+import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.sync.outbox.OutboxRow;
@@ -14,12 +17,17 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
+import org.hibernate.query.Query;
 
 /** Reads the decisions of a receiving gate, with their present state on the chain. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
-public class DecidedScanRepository {
+public class DecidedScanQueries {
+    /** The same refusal of the same part is sent to the chain at most once in this time; every decision is stored here. */
+    private static final long OBSERVED_AGAIN_MILLIS = 600_000;
+
     /** Most decisions in one list. */
     public static final int ROWS_MAX = 200;
 
@@ -44,14 +52,18 @@ public class DecidedScanRepository {
     public record View(GateScan scan, String product, Standing standing, String chainReason) {}
 
     private final Databases databases;
-    private final Catalogue catalogue;
+
     private final CurrentUser user;
+    private final Session session;
+    private final ProductRepository productRepository;
 
     @Inject
-    DecidedScanRepository(Databases databases, Catalogue catalogue, CurrentUser user) {
+    DecidedScanQueries(Databases databases, CurrentUser user, Session session, ProductRepository productRepository) {
         this.databases = databases;
-        this.catalogue = catalogue;
+
         this.user = user;
+        this.session = session;
+        this.productRepository = productRepository;
     }
 
     /**
@@ -60,9 +72,9 @@ public class DecidedScanRepository {
      * @param before only decisions with a smaller number; the largest long for the newest
      */
     public Optional<List<View>> newest(String gate, long before, int rowsMax) {
-        return databases.of(
+        return databases.inTransaction(
                 user.required().organisation(),
-                session -> Optional.ofNullable(session.find(ReceivingGate.class, gate))
+                () -> Optional.ofNullable(session.find(ReceivingGate.class, gate))
                         .map(found -> session
                                 .createQuery(
                                         "from GateScan s where s.gateId = :gate and s.place < :before order by s.place desc",
@@ -72,15 +84,15 @@ public class DecidedScanRepository {
                                 .setMaxResults(Math.min(rowsMax, ROWS_MAX))
                                 .list()
                                 .stream()
-                                .map(scan -> view(session, scan))
+                                .map(scan -> view(scan))
                                 .toList()));
     }
 
     /** The decisions about a part and about the units in which it was shipped, oldest first. */
     public List<GateScan> about(String ref, int index) {
-        return databases.of(
+        return databases.inTransaction(
                 user.required().organisation(),
-                session -> Sql.of(
+                () -> Sql.of(
                                 "SELECT id, decided_at, place FROM receiving_scan WHERE ref = ? AND item_index = ? UNION SELECT id, decided_at, place FROM receiving_scan WHERE unit_id IN"
                                         + " (SELECT via_unit FROM rm_event WHERE ref = ? AND act = 'ship' AND ? BETWEEN first_index AND last_index) ORDER BY decided_at, place LIMIT ?",
                                 ref,
@@ -97,20 +109,19 @@ public class DecidedScanRepository {
     }
 
     public Optional<View> find(String scan) {
-        return databases.of(
+        return databases.inTransaction(
                 user.required().organisation(),
-                session ->
-                        Optional.ofNullable(session.find(GateScan.class, scan)).map(found -> view(session, found)));
+                () -> Optional.ofNullable(session.find(GateScan.class, scan)).map(found -> view(found)));
     }
 
-    private View view(Session session, GateScan scan) {
+    private View view(GateScan scan) {
         OutboxRow row = scan.outboxId() == 0 ? null : session.find(OutboxRow.class, scan.outboxId());
         return new View(
                 scan,
                 scan.productId().isEmpty()
                         ? ""
-                        : catalogue
-                                .find(session, scan.productId())
+                        : productRepository
+                                .find(scan.productId())
                                 .map(Product::name)
                                 .orElse(""),
                 row == null
@@ -121,5 +132,56 @@ public class DecidedScanRepository {
                             case REFUSED -> Standing.REFUSED;
                         },
                 row == null ? "" : row.reason());
+    }
+
+    boolean isObserved(DecisionRecord verdict, GateArrival arrival) {
+        if (verdict.decision().moves()) {
+            return false;
+        }
+        Query<Long> same = session.createQuery(
+                        "select count(s) from GateScan s where "
+                                + (arrival instanceof PartUnit
+                                        ? "s.unitId = :unit"
+                                        : "s.ref = :ref and s.itemIndex = :index")
+                                + " and s.gateId = :gate and s.decision = :decision"
+                                + " and s.reasons = :reasons and s.outboxId > 0 and s.decidedAt > :since",
+                        Long.class)
+                .setParameter("gate", verdict.gateId())
+                .setParameter("decision", verdict.decision().decision())
+                .setParameter(
+                        "reasons",
+                        verdict.decision().reasons().stream().map(Enum::name).collect(Collectors.joining(" ")))
+                .setParameter("since", verdict.decidedAt() - OBSERVED_AGAIN_MILLIS);
+        if (arrival instanceof PartUnit unit) {
+            same.setParameter("unit", unit.id());
+        } else if (arrival instanceof PartItem item) {
+            same.setParameter("ref", item.ref()).setParameter("index", item.index());
+        }
+        return same.getSingleResult() > 0;
+    }
+
+    void insert(GateScan gateScan) {
+        session.persist(gateScan);
+    }
+
+    Optional<GateScan> findGateScan(String id) {
+        return Optional.ofNullable(session.find(GateScan.class, id));
+    }
+
+    List<GateScan> otherScansOf(String ref, int index, String gateScanId) {
+        return session.createQuery(
+                        "from GateScan s where s.ref = :ref and s.itemIndex = :item and s.id <> :id order by s.decidedAt, s.place",
+                        GateScan.class)
+                .setParameter("ref", ref)
+                .setParameter("item", index)
+                .setParameter("id", gateScanId)
+                .list();
+    }
+
+    Optional<GateScan> findByClientId(String receivingGateId, String clientId) {
+        return session.createQuery("from GateScan s where s.gateId = :gate and s.clientId = :id", GateScan.class)
+                .setParameter("gate", receivingGateId)
+                .setParameter("id", clientId)
+                .uniqueResultOptional();
     }
 }

@@ -1,0 +1,140 @@
+package com.jitrace.app.channel.casework;
+
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.casefacts.CaseFactQueries;
+import com.jitrace.app.consumer.report.HandlingReports;
+import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportRepository;
+import com.jitrace.app.consumer.report.ReportKind;
+import com.jitrace.app.consumer.report.ReportStatus;
+import com.jitrace.app.goods.media.CleanPhoto;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the tables {@code case_photo} and {@code case_report} in the open database. */
+@Dependent
+class CaseRepository {
+    /** One report of a faulty product says nothing about its code. */
+    private static final List<ReportKind> DOUBTING_THE_CODE = List.of(
+            ReportKind.COPIED, ReportKind.UNAUTHORISED_SELLER, ReportKind.CODE_MISSING, ReportKind.FOREIGN_LINK);
+
+    record ReportedItem(String ref, int itemIndex) {}
+
+    private final Session session;
+    private final AlertRepository alertRepository;
+    private final ProblemReportRepository problemReportRepository;
+
+    @Inject
+    CaseRepository(Session session, AlertRepository alertRepository, ProblemReportRepository problemReportRepository) {
+        this.session = session;
+        this.alertRepository = alertRepository;
+        this.problemReportRepository = problemReportRepository;
+    }
+
+    /** The operators' reports name no product, so they raise nothing. */
+    boolean isNewReport(ProblemReport report) {
+        return !report.productId().isEmpty()
+                && report.status() != ReportStatus.CLOSED
+                && Sql.of("SELECT COUNT(*) FROM case_report WHERE report_id = ? AND raised", report.id())
+                                .number(session)
+                        == 0;
+    }
+
+    /** Only then does the item's page change unasked. A second source about another item of the alert is not enough. */
+    boolean isItemCorroborated(Sql reports, ProblemReport report) {
+        return !report.ref().isEmpty()
+                && Sql.of(
+                                        "SELECT " + RaisingReportAlerts.SOURCES
+                                                + " FROM ? WHERE r.ref = ? AND r.item_index = ?",
+                                        reports,
+                                        report.ref(),
+                                        report.itemIndex())
+                                .number(session)
+                        > 1;
+    }
+
+    /** A person now stands behind what single sources have said so far. Later reports do not inherit that. */
+    void takeUp(long id) {
+
+        alertRepository.namePartner(id);
+        Sql.of(
+                        "SELECT DISTINCT r.ref, r.item_index FROM case_report c JOIN problem_report r ON r.id = c.report_id WHERE c.alert_id = ? AND c.raised AND r.ref <> '' AND r.kind IN (?)",
+                        id,
+                        DOUBTING_THE_CODE.stream().map(ReportKind::name).toList())
+                .list(session, ReportedItem.class)
+                .forEach(item -> alertRepository.addCode(id, item.ref(), item.itemIndex()));
+    }
+
+    void markReportRaised(long alertId, String problemReportId) {
+        Sql.of(
+                        "INSERT INTO case_report (alert_id, report_id, raised) VALUES (?, ?, TRUE) ON DUPLICATE KEY UPDATE raised = TRUE",
+                        alertId,
+                        problemReportId)
+                .execute(session);
+    }
+
+    List<String> answeredSubjects() {
+        return Sql.of(
+                        "SELECT a.subject FROM alert a WHERE a.closed_as = 0 AND a.kind = ? AND NOT EXISTS (SELECT 1 FROM case_report c"
+                                + " JOIN problem_report r ON r.id = c.report_id WHERE c.alert_id = a.id AND r.status <> 'CLOSED')"
+                                + " AND NOT EXISTS (SELECT 1 FROM case_entry e WHERE e.alert_id = a.id)",
+                        AlertKind.CONSUMER_REPORT.name())
+                .texts(session);
+    }
+
+    ListRows<String> reportIds(CaseFactQueries facts, ListQuery query) {
+        return problemReportRepository.listed(facts.reports(), query);
+    }
+
+    List<ProblemReport> reports(CaseFactQueries facts, int offset, int rowsMax) {
+        return problemReportRepository.list(facts.reports(), offset, rowsMax);
+    }
+
+    List<String> unclosedReports(CaseFactQueries facts, long until) {
+        return problemReportRepository.unclosed(
+                facts.reports().andIf(true, "r.reported_at <= ?", until), HandlingReports.CLOSED_REPORTS_MAX);
+    }
+
+    List<Long> casesOfReport(String report) {
+        return Sql.of("SELECT alert_id FROM case_report WHERE report_id = ? ORDER BY alert_id", Sql.ascii(report))
+                .list(session, row -> row.getLong(1));
+    }
+
+    Optional<CleanPhoto> findPhoto(long id, String hash) {
+        return Sql.of("SELECT content FROM case_photo WHERE alert_id = ? AND hash = ?", id, Sql.ascii(hash))
+                .list(session, row -> new CleanPhoto(row.getBytes(1)))
+                .stream()
+                .findFirst();
+    }
+
+    List<String> photoHashes(long id) {
+        return Sql.of("SELECT hash FROM case_photo WHERE alert_id = ?", id).texts(session);
+    }
+
+    void insertPhoto(long id, String hash, byte[] jpeg, long now) {
+        Sql.of("INSERT INTO case_photo (alert_id, hash, content, added_at) VALUES (?, ?, ?, ?)", id, hash, jpeg, now)
+                .execute(session);
+    }
+
+    List<ProblemReport> findReports(String named) {
+        return problemReportRepository.list(Sql.of("r.id = ? OR r.reference = ?", named, named), 0, 1);
+    }
+
+    boolean hasReport(long id, String reportId) {
+        return Sql.of("SELECT COUNT(*) FROM case_report WHERE alert_id = ? AND report_id = ?", id, reportId)
+                        .number(session)
+                == 0;
+    }
+
+    void attachReport(long id, String reportId) {
+        Sql.of("INSERT INTO case_report (alert_id, report_id, raised) VALUES (?, ?, FALSE)", id, reportId)
+                .execute(session);
+    }
+}

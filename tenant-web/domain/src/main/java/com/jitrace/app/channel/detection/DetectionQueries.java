@@ -1,0 +1,158 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.consumer.scananalysis.DestinationQueries;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
+import com.jitrace.app.goods.arrival.ArrivalQueries;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.sync.readmodel.ForeignReturnQueries;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.StockQueries;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import org.hibernate.Session;
+
+/** What this package reads from the tables of others. */
+@Dependent
+class DetectionQueries {
+    private static final int STRONG_FROM_MISSING_ITEMS = 100;
+
+    record ReturnedItems(Pieces.Stretch items, String place, long leaf) {}
+
+    record HandledItems(String ref, int firstIndex, int lastIndex, String places, String holder) {}
+
+    /** Product and batch are "" if there are several. */
+    record LateGoods(String addressee, long decidedAt, String productId, String ref, long since, long due, int items) {}
+
+    private final Session session;
+    private final AlertRepository alertRepository;
+    private final SightingRepository.Factory sightingRepositoryFactory;
+    private final ArrivalQueries.Factory arrivalQueriesFactory;
+
+    @Inject
+    DetectionQueries(
+            Session session,
+            AlertRepository alertRepository,
+            SightingRepository.Factory sightingRepositoryFactory,
+            ArrivalQueries.Factory arrivalQueriesFactory) {
+        this.session = session;
+        this.alertRepository = alertRepository;
+        this.sightingRepositoryFactory = sightingRepositoryFactory;
+        this.arrivalQueriesFactory = arrivalQueriesFactory;
+    }
+
+    /** Only a brand has batches, so a partner that sent goods gets no finding. */
+    List<AlertFinding> missingDeliveries() {
+        return Sql.of(
+                        "SELECT d.receiver, d.ref, b.product_id, MIN(d.reported_at), SUM(d.last_index - d.first_index + 1), COUNT(*)"
+                                + " FROM delivery_report d JOIN code_batch b ON b.ref = d.ref WHERE d.ended = '' AND d.kind = 'MISSING' AND d.by_us"
+                                + " GROUP BY d.receiver, d.ref, b.product_id")
+                .list(
+                        session,
+                        row -> new AlertFinding(
+                                AlertKind.NOT_ARRIVED,
+                                // the time tells a later report from one that was decided
+                                String.join(" ", row.getString(1), row.getString(2), row.getString(4)),
+                                row.getInt(5) >= STRONG_FROM_MISSING_ITEMS ? Strength.STRONG : Strength.MEDIUM,
+                                row.getString(1),
+                                new AlertFinding.Goods(row.getString(3), "", row.getString(2), -1),
+                                new AlertFinding.Extent(row.getInt(5), 1, List.of()),
+                                List.of(new AlertFinding.Reason("missing-parts", row.getInt(6)))));
+    }
+
+    SightingRepository sightingsOf(SightingRepository.PartnerLot lot) {
+        return sightingRepositoryFactory.create(lot.condition());
+    }
+
+    static SightingRepository withoutAlerted(SightingRepository all, List<String> alerted) {
+        return all.and("NOT (?)", DestinationQueries.in(alerted));
+    }
+
+    static SightingRepository withoutLot(SightingRepository withoutAlert, SightingRepository.PartnerLot lot) {
+        return withoutAlert.and("NOT (?)", lot.condition());
+    }
+
+    SightingRepository sightingsSinceDay(String party, Duration minus) {
+        return sightingRepositoryFactory.create(Sql.of("holder = ? AND epoch_day >= ?", party, minus.toDays()));
+    }
+
+    SightingRepository sightingsOfLostGoods() {
+        return sightingRepositoryFactory.create(SightingRepository.among(GoodsMarkRepository.lostItems()));
+    }
+
+    List<Alert> openAlertsOfTesters() {
+        return alertRepository.open(Sql.of(
+                "a.kind IN (?) AND ?",
+                List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()),
+                GoodsMarkRepository.isTester("a")));
+    }
+
+    SightingRepository sightingsSince(String party, long from) {
+        return sightingRepositoryFactory.create(Sql.of(
+                "holder = ? AND epoch_day >= ?", party, Duration.ofMillis(from).toDays()));
+    }
+
+    List<Alert> openDiversions() {
+        return alertRepository.open(Sql.of("a.kind = ?", AlertKind.DIVERSION.name()));
+    }
+
+    List<ReturnedItems> foreignReturns(String party, String ref) {
+        return ForeignReturnQueries.of(party, ref)
+                .list(
+                        session,
+                        row -> new ReturnedItems(
+                                new Pieces.Stretch(ref, new Run.Span(row.getInt(2), row.getInt(3))),
+                                row.getString(4),
+                                row.getLong(6)));
+    }
+
+    SightingRepository sightingsOfMarkedGoods(long markedGoodsId) {
+        return sightingRepositoryFactory.create(SightingRepository.among(GoodsMarkRepository.lostItems(markedGoodsId)));
+    }
+
+    List<HandledItems> handledLostItems(long markedGoodsId) {
+        return Sql.of(
+                        "? ORDER BY ref, first_index",
+                        StockQueries.handledAmong(GoodsMarkRepository.lostItems(markedGoodsId)))
+                .list(session, HandledItems.class);
+    }
+
+    long nextReviewAt() {
+        Sql firstCause = Sql.of(
+                "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?), 0, (SELECT COALESCE(MIN(due), ?) FROM rm_holding WHERE due > 0 AND product_id <> ''))",
+                GoodsMarkRepository.lostItems(),
+                Chore.NEVER);
+        return firstCause.number(session);
+    }
+
+    SightingRepository sightingsOfBatch(String batch) {
+        return sightingRepositoryFactory.create(Sql.of("ref = ?", batch));
+    }
+
+    SightingRepository sightingsOfLastDays(long today, int days) {
+        return sightingRepositoryFactory.create(Sql.of("epoch_day >= ?", today - days));
+    }
+
+    List<LateGoods> lateGoods(long now) {
+        return Sql.of(
+                        """
+                SELECT h.addressee, COALESCE(MAX(a.decided_at), 0) AS decided_at, IF(MIN(h.product_id) = MAX(h.product_id), MIN(h.product_id), '') AS product_id,
+                  IF(MIN(h.ref) = MAX(h.ref), MIN(h.ref), '') AS ref, MIN(h.since) AS since, MIN(h.due) AS due, SUM(h.items) AS items
+                FROM rm_holding h JOIN partner p ON p.party_id = h.addressee LEFT JOIN (?) a ON a.partner = h.addressee
+                WHERE ? AND h.product_id <> '' AND h.due > COALESCE(a.decided_at, 0) AND NOT EXISTS (SELECT 1 FROM delivery_report d
+                  WHERE d.ref = h.ref AND d.receiver = h.addressee AND d.ended = '' AND d.kind = 'MISSING')
+                GROUP BY h.addressee""",
+                        AlertRepository.lastDecisions(AlertKind.LATE_SHIPMENT),
+                        arrivalQueriesFactory.create("h", now).isLate())
+                .list(session, LateGoods.class);
+    }
+}

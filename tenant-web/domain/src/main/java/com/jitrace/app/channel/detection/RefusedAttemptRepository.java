@@ -1,0 +1,44 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code refused_attempt} in the open database. */
+@Dependent
+class RefusedAttemptRepository {
+    record Attempt(Pieces.Stretch items, String place, String holder) {}
+
+    private final Session session;
+
+    @Inject
+    RefusedAttemptRepository(Session session) {
+        this.session = session;
+    }
+
+    void store(String party, String ref, int first, int last, String act, String place, String holder, long at) {
+        Sql.of(
+                        "INSERT INTO refused_attempt (party, ref, first_index, last_index, act, place, holder, attempted_at) VALUES (?)"
+                                + " ON DUPLICATE KEY UPDATE place = IF(place = '', ?, place)",
+                        List.of(party, ref, first, last, act, place, holder, at),
+                        place)
+                .execute(session);
+    }
+
+    List<Attempt> attemptsOf(String party, String ref) {
+        return Sql.of(
+                        "SELECT first_index, last_index, place, holder FROM refused_attempt WHERE party = ? AND ref = ? ORDER BY attempted_at DESC",
+                        party,
+                        ref)
+                .list(
+                        session,
+                        row -> new Attempt(
+                                new Pieces.Stretch(ref, new Run.Span(row.getInt(1), row.getInt(2))),
+                                row.getString(3),
+                                row.getString(4)));
+    }
+}

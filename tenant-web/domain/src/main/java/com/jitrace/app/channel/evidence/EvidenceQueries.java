@@ -1,0 +1,30 @@
+package com.jitrace.app.channel.evidence;
+
+import com.jitrace.app.channel.casefacts.CaseFactQueries;
+import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportRepository;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** What this package reads from the tables of others. */
+@Dependent
+class EvidenceQueries {
+
+    private final ProblemReportRepository problemReportRepository;
+
+    @Inject
+    EvidenceQueries(ProblemReportRepository problemReportRepository) {
+        this.problemReportRepository = problemReportRepository;
+    }
+
+    List<ProblemReport> chosenReports(CaseFactQueries facts, EvidenceChoice choice) {
+        Sql chosen = facts.reports()
+                .andIf(
+                        true,
+                        "r.id IN (?)",
+                        choice.reports().stream().map(Sql::ascii).toList());
+        return problemReportRepository.list(chosen, 0, EvidenceChoice.REPORTS_MAX);
+    }
+}

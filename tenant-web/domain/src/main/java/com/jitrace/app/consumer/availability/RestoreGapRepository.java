@@ -1,0 +1,43 @@
+package com.jitrace.app.consumer.availability;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code restore_gap} in the open database. */
+@Dependent
+public class RestoreGapRepository {
+
+    private final Session session;
+
+    @Inject
+    RestoreGapRepository(Session session) {
+        this.session = session;
+    }
+
+    public void store(RestoreGap gap) {
+        Sql.of(
+                        "REPLACE INTO restore_gap (backup_at, restored_at, loses_entries, incomplete) VALUES (?)",
+                        List.of(
+                                gap.backupAt(),
+                                gap.restoredAt(),
+                                gap.losesEntries(),
+                                String.join(" ", gap.incomplete())))
+                .execute(session);
+    }
+
+    List<RestoreGap> newestFirst() {
+        return Sql.of(
+                        "SELECT backup_at, restored_at, loses_entries, incomplete FROM restore_gap ORDER BY restored_at DESC")
+                .list(
+                        session,
+                        row -> new RestoreGap(
+                                row.getLong(1),
+                                row.getLong(2),
+                                row.getBoolean(3),
+                                Set.of(row.getString(4).split(" "))));
+    }
+}

@@ -1,0 +1,48 @@
+package com.jitrace.app.consumer.certificate;
+
+import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.chain.entry.ItemName;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code owner_certificate} in the open database. */
+@Dependent
+class OwnerCertificateRepository {
+
+    private final Session session;
+
+    @Inject
+    OwnerCertificateRepository(Session session) {
+        this.session = session;
+    }
+
+    void remember(OwnableItem item, Owner owner, byte[] file) {
+        String hash = Hash.over(file).hex();
+        String since = owner.since().entry();
+        List<String> oldest = Sql.of(
+                        "SELECT sha256 FROM owner_certificate WHERE item = ? AND since_entry = ? AND sha256 <> ?"
+                                + " ORDER BY given_at DESC LIMIT ? OFFSET ?",
+                        item.id(),
+                        since,
+                        hash,
+                        CertifyingOwners.REMEMBERED_FILES_MAX,
+                        CertifyingOwners.REMEMBERED_FILES_MAX - 1)
+                .texts(session);
+        Sql.of("DELETE FROM owner_certificate WHERE sha256 IN (?)", oldest).execute(session);
+        Sql.of(
+                        "REPLACE INTO owner_certificate (sha256, item, since_entry, given_at) VALUES (?)",
+                        List.of(hash, item.id(), since, item.now()))
+                .execute(session);
+    }
+
+    List<Map.Entry<ItemName, String>> findByHash(String sha256) {
+        return Sql.of("SELECT item, since_entry FROM owner_certificate WHERE sha256 = ?", Sql.ascii(sha256))
+                .list(session, row -> Map.entry(ItemName.parse(row.getString(1)), row.getString(2)));
+    }
+}

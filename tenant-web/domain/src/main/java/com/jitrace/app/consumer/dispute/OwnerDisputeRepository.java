@@ -1,0 +1,83 @@
+package com.jitrace.app.consumer.dispute;
+
+import com.jitrace.app.consumer.ownership.ClaimRightRepository;
+import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.ItemName;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code owner_dispute} in the open database. */
+@Dependent
+class OwnerDisputeRepository {
+
+    private final Session session;
+    private final ClaimRightRepository.Factory claimRightRepositoryFactory;
+
+    @Inject
+    OwnerDisputeRepository(Session session, ClaimRightRepository.Factory claimRightRepositoryFactory) {
+        this.session = session;
+        this.claimRightRepositoryFactory = claimRightRepositoryFactory;
+    }
+
+    List<DisputeCase> where(Sql condition) {
+        return Sql.of(
+                        "SELECT id, item, buyer_key, buyer_words, holder_words, opened_at, decision, outbox_id"
+                                + " FROM owner_dispute WHERE ?",
+                        condition)
+                .list(
+                        session,
+                        row -> new DisputeCase(
+                                row.getString(1),
+                                ItemName.parse(row.getString(2)),
+                                row.getString(3),
+                                row.getString(4),
+                                row.getString(5),
+                                row.getLong(6),
+                                DisputeCase.Outcome.valueOf(row.getString(7)),
+                                row.getLong(8)));
+    }
+
+    List<DisputeCase> openOf(OwnableItem item) {
+        return where(Sql.of("item = ? AND decision = 'OPEN'", item.id()));
+    }
+
+    /** Replaces a decided case of the same key. */
+    void insert(String id, OwnableItem item, String buyerKey, String words) {
+        Sql.of(
+                        "REPLACE INTO owner_dispute (id, item, buyer_key, buyer_words, opened_at, decision) VALUES (?, 'OPEN')",
+                        List.of(id, item.id(), buyerKey, words, item.now()))
+                .execute(session);
+        claimRightRepositoryFactory.create(item).noteCodeKnown();
+    }
+
+    void close(DisputeCase disputeCase, DisputeCase.Outcome outcome) {
+        Sql.of(
+                        "UPDATE owner_dispute SET decision = ?, buyer_words = '', holder_words = '' WHERE id = ?",
+                        outcome.name(),
+                        disputeCase.id())
+                .execute(session);
+    }
+
+    /** An acceptance that was used, or replaced by another, is over. */
+    Optional<DisputeCase.Outcome> outcome(OwnableItem item, String key) {
+        return where(DisputeQueries.ofBuyer(item, key)).stream()
+                .map(DisputeCase::decision)
+                .filter(outcome -> outcome != DisputeCase.Outcome.ACCEPTED
+                        || claimRightRepositoryFactory.create(item).isGranted(key))
+                .findFirst();
+    }
+
+    long countOpen() {
+        return Sql.of("SELECT COUNT(*) FROM owner_dispute WHERE decision = 'OPEN'")
+                .number(session);
+    }
+
+    void setSubmission(long outboxId, String disputeCaseId) {
+        Sql.of("UPDATE owner_dispute SET outbox_id = ? WHERE id = ?", outboxId, disputeCaseId)
+                .execute(session);
+    }
+}

@@ -1,0 +1,58 @@
+package com.jitrace.app.consumer.message;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code brand_news} in the open database. */
+@Dependent
+class BrandNewsRepository {
+    private static final int LISTED_MAX = 20;
+
+    private final Session session;
+
+    @Inject
+    BrandNewsRepository(Session session) {
+        this.session = session;
+    }
+
+    List<BrandNews> newest(Sql condition) {
+        return Sql.of(
+                        "SELECT id, title, words, recipients, sent_at FROM brand_news WHERE ? ORDER BY sent_at DESC LIMIT ?",
+                        condition,
+                        LISTED_MAX)
+                .list(
+                        session,
+                        row -> new BrandNews(
+                                row.getString(1), row.getString(2), row.getString(3), row.getInt(4), row.getLong(5)));
+    }
+
+    Optional<BrandNews> find(String name) {
+        return newest(Sql.of("id = ?", name)).stream().findFirst();
+    }
+
+    List<BrandNews> newest() {
+        return newest(Sql.of("TRUE"));
+    }
+
+    List<List<String>> lockSentSince(long since) {
+        return Sql.of("SELECT product_id, language, title, words FROM brand_news WHERE sent_at > ? FOR UPDATE", since)
+                .list(session, row -> List.of(row.getString(1), row.getString(2), row.getString(3), row.getString(4)));
+    }
+
+    void insert(String id, List<String> content, List<OwnerMessageRepository.Target> audience, long now) {
+        Sql.of(
+                        "INSERT INTO brand_news (id, product_id, language, title, words, recipients, sent_at) VALUES (?, ?, ?, ?)",
+                        id,
+                        content,
+                        audience.stream()
+                                .map(OwnerMessageRepository.Target::recipient)
+                                .distinct()
+                                .count(),
+                        now)
+                .execute(session);
+    }
+}

@@ -1,0 +1,65 @@
+package com.jitrace.app.consumer.ownership;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.ItemName;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code owner_link} in the open database. */
+@Dependent
+class OwnerLinkRepository {
+    record LinkRow(ItemName item, String since, OwnerRequest request, String digits, long answeredAt) {}
+
+    private final Session session;
+
+    @Inject
+    OwnerLinkRepository(Session session) {
+        this.session = session;
+    }
+
+    void endAll(OwnableItem item) {
+        Sql.of("UPDATE owner_link SET words = '' WHERE item = ?", item.id()).execute(session);
+    }
+
+    Optional<LinkRow> find(String number) {
+        return Sql.of(
+                        "SELECT item, since_entry, words, not_after, sig, digits, answered_at FROM owner_link"
+                                + " WHERE id = ? AND words <> ''",
+                        number)
+                .list(
+                        session,
+                        row -> new LinkRow(
+                                ItemName.parse(row.getString(1)),
+                                row.getString(2),
+                                new OwnerRequest(row.getString(3), row.getLong(4), row.getString(5)),
+                                row.getString(6),
+                                row.getLong(7)))
+                .stream()
+                .findFirst();
+    }
+
+    void deleteExpired(String ownableItemId, long now) {
+        Sql.of("DELETE FROM owner_link WHERE item = ? AND not_after < ?", ownableItemId, now)
+                .execute(session);
+    }
+
+    long countOfOwner(String ownableItemId, String entry) {
+        return Sql.of("SELECT COUNT(*) FROM owner_link WHERE item = ? AND since_entry = ?", ownableItemId, entry)
+                .number(session);
+    }
+
+    void insert(String number, String ownableItemId, String entry, OwnerRequest request) {
+        Sql.of(
+                        "INSERT INTO owner_link (id, item, since_entry, words, not_after, sig) VALUES (?, ?, ?, ?, ?, ?)"
+                                + " ON DUPLICATE KEY UPDATE id = id",
+                        number,
+                        ownableItemId,
+                        entry,
+                        request.subject(),
+                        request.notAfter(),
+                        request.sig())
+                .execute(session);
+    }
+}

@@ -1,0 +1,32 @@
+package com.jitrace.app.consumer.push;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code push_identity} in the open database. */
+@Dependent
+class PushIdentityRepository {
+
+    private final Session session;
+
+    @Inject
+    PushIdentityRepository(Session session) {
+        this.session = session;
+    }
+
+    void insertIfMissing(String proposed) {
+        Sql.of(
+                        "INSERT INTO push_identity (id, sealed_key) VALUES (?, ?) ON DUPLICATE KEY UPDATE id = id",
+                        PushIdentity.ROW,
+                        proposed)
+                .execute(session);
+    }
+
+    String lockSealedKey() {
+        return Sql.of("SELECT sealed_key FROM push_identity WHERE id = ? FOR UPDATE", PushIdentity.ROW)
+                .texts(session)
+                .getFirst();
+    }
+}

@@ -1,0 +1,44 @@
+package com.jitrace.app.consumer.scananalysis;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code alert_threshold} in the open database. */
+@Dependent
+public class AlertThresholdRepository {
+
+    private final Session session;
+
+    @Inject
+    AlertThresholdRepository(Session session) {
+        this.session = session;
+    }
+
+    /** Reads them in a transaction on the brand's database. */
+    public Thresholds find() {
+        return Sql.of(
+                        "SELECT alert_points, amber_points, red_by_hand, diverted_items, diverted_percent FROM alert_threshold")
+                .list(
+                        session,
+                        row -> new Thresholds(
+                                row.getInt(1), row.getInt(2), row.getBoolean(3), row.getInt(4), row.getInt(5)))
+                .stream()
+                .findFirst()
+                .orElse(Thresholds.DEFAULT);
+    }
+
+    public void store(Thresholds thresholds) {
+        Sql.of(
+                        "REPLACE INTO alert_threshold (id, alert_points, amber_points, red_by_hand, diverted_items, diverted_percent) VALUES (1, ?)",
+                        List.of(
+                                thresholds.alertPoints(),
+                                thresholds.amberPoints(),
+                                thresholds.redByHand(),
+                                thresholds.divertedItems(),
+                                thresholds.divertedPercent()))
+                .execute(session);
+    }
+}

@@ -1,0 +1,53 @@
+package com.jitrace.app.consumer.scananalysis;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.time.YearMonth;
+import java.util.List;
+import org.hibernate.Session;
+
+/** What this package reads from the tables of others. */
+@Dependent
+public class ScanAnalysisQueries {
+
+    private final Session session;
+
+    @Inject
+    ScanAnalysisQueries(Session session) {
+        this.session = session;
+    }
+
+    public List<MonthChecks> byBatch(YearMonth month) {
+        return read(month, "item_check_day", "ref");
+    }
+
+    /** The name is "" for checks without a place. */
+    public List<MonthChecks> byCountry(YearMonth month) {
+        return read(month, "item_check_day", "LEFT(place, 2)");
+    }
+
+    /** The name is a country, or "", for checks without a region. */
+    public List<MonthChecks> byRegion(YearMonth month) {
+        return read(month, "item_check_day", "place");
+    }
+
+    /** Without the cities that are regions themselves. */
+    public List<MonthChecks> byCity(YearMonth month) {
+        return read(month, "item_check_city", "division");
+    }
+
+    private List<MonthChecks> read(YearMonth month, String table, String name) {
+        long first = month.atDay(1).toEpochDay();
+        long last = month.atEndOfMonth().toEpochDay();
+        Sql checks = Sql.of("IF(epoch_day BETWEEN ? AND ?, checks - in_other_month, in_other_month)", first, last);
+        return Sql.of(
+                        "SELECT " + name + ", SUM(?), COUNT(DISTINCT ref, item_index) FROM " + table
+                                + " WHERE epoch_day BETWEEN ? AND ? AND ? > 0 GROUP BY 1",
+                        checks,
+                        first - 1,
+                        last + 1,
+                        checks)
+                .list(session, row -> new MonthChecks(row.getString(1), row.getLong(2), row.getLong(3)));
+    }
+}

@@ -1,0 +1,45 @@
+package com.jitrace.app.consumer.service;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code warranty} in the open database. */
+@Dependent
+class WarrantyRepository {
+    record Offer(int months, String terms, long setAt) {}
+
+    private final Session session;
+
+    @Inject
+    WarrantyRepository(Session session) {
+        this.session = session;
+    }
+
+    List<OfferingWarranties.OfferedWarranty> offered() {
+        return Sql.of("""
+                SELECT p.id, p.name, w.months, w.terms FROM warranty w JOIN product p ON p.id = w.product_id
+                WHERE w.months > 0 AND w.id IN (SELECT MAX(id) FROM warranty GROUP BY product_id) ORDER BY p.name""")
+                .list(
+                        session,
+                        row -> new OfferingWarranties.OfferedWarranty(
+                                row.getString(1), row.getString(2), row.getInt(3), row.getString(4)));
+    }
+
+    void insert(String productId, int months, String strip, long now) {
+        Sql.of(
+                        "INSERT INTO warranty (product_id, months, terms, set_at) VALUES (?, ?, ?, ?)",
+                        productId,
+                        months,
+                        strip,
+                        now)
+                .execute(session);
+    }
+
+    List<Offer> offersOf(String productId) {
+        return Sql.of("SELECT months, terms, set_at FROM warranty WHERE product_id = ? ORDER BY id", productId)
+                .list(session, row -> new Offer(row.getInt(1), row.getString(2), row.getLong(3)));
+    }
+}

@@ -1,0 +1,113 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.geo.Areas;
+import com.jitrace.app.goods.arrival.DeliveryConfirmationQueries;
+import com.jitrace.app.goods.catalogue.BrandPresentationRepository;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.delivery.MissingGoodsQueries;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.organisation.site.Site;
+import com.jitrace.app.organisation.site.SiteRepository;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** What this package reads from the tables of others. */
+@Dependent
+class VerificationQueries {
+    private static final int USES_MAX = 1_000;
+
+    private final Session session;
+    private final SiteRepository siteRepository;
+    private final PartQueries partQueries;
+    private final UnitRepository unitRepository;
+
+    @Inject
+    VerificationQueries(
+            Session session, SiteRepository siteRepository, PartQueries partQueries, UnitRepository unitRepository) {
+        this.session = session;
+        this.siteRepository = siteRepository;
+        this.partQueries = partQueries;
+        this.unitRepository = unitRepository;
+    }
+
+    BatchFlags batchFlags(String ref, String productId) {
+        return Sql.of(
+                        "SELECT ? AS any_missing, ? AS any_marked, EXISTS (?) AS any_doubted, ? AS any_supplied,"
+                                + " ? AS any_confirmed, ? AS territory_hidden, (?) AS home_countries",
+                        MissingGoodsQueries.anyOf(ref),
+                        GoodsMarkRepository.anyOf(ref, productId),
+                        AlertRepository.doubtedItems(ref),
+                        SupplyLinkQueries.anyOf(ref),
+                        DeliveryConfirmationQueries.anyOf(ref),
+                        BrandPresentationRepository.HIDES_TERRITORIES,
+                        SiteRepository.ownCountries())
+                .list(session, BatchFlags.class)
+                .getFirst();
+    }
+
+    boolean isDoubted(BatchFlags flags, IssuedItem item) {
+        return flags.anyDoubted()
+                && Sql.of(
+                                        "SELECT COUNT(*) FROM (?) d WHERE item_index = ?",
+                                        AlertRepository.doubtedItems(item.ref()),
+                                        item.index())
+                                .number(session)
+                        > 0;
+    }
+
+    List<String> waiting(IssuedItem item, ItemState state, List<Outbox.OnTheWay> pending) {
+        if (pending.isEmpty()) {
+            return List.of();
+        }
+        PendingStatements waiting = new PendingStatements(
+                item.ref(),
+                item.index(),
+                item.productId(),
+                state.lot(),
+                unitRepository.around(state.unit()).stream().map(PackedUnit::id).collect(Collectors.toSet()));
+        return pending.stream()
+                .flatMap(decision -> waiting.among(decision.statements()).stream())
+                .distinct()
+                .toList();
+    }
+
+    Optional<PartUse> useOf(String ref, int index) {
+        return partQueries.usesOf(ref, new Run.Span(index, index), USES_MAX).stream()
+                .filter(PartUse::inside)
+                .findFirst();
+    }
+
+    Map<String, Long> siteCountsByPartner() {
+        return siteRepository.countsByPartner(Sql.of("TRUE"));
+    }
+
+    static List<Site> shopsIn(SiteRepository sites, List<String> places, List<String> here, int shopsMax) {
+        return sites.where(
+                Sql.of("kind = 'SHOP' AND region IN (?) AND closed = 0 AND (party = '' OR party IN (?))", places, here),
+                shopsMax + 1);
+    }
+
+    static List<Site> onlineShopsIn(SiteRepository sites, String region, List<String> here, int onlineShopsMax) {
+        return sites.where(
+                Sql.of(
+                        "kind = 'ONLINE_SHOP' AND region LIKE ? AND closed = 0 AND (party = '' OR party IN (?))",
+                        Areas.country(region) + "%",
+                        here),
+                onlineShopsMax);
+    }
+}

@@ -1,0 +1,132 @@
+package com.jitrace.app.exchange.epcis.capture;
+
+import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the tables {@code epcis_capture}, {@code epcis_fault}, {@code epcis_pending} and {@code epcis_submission} in the open database. */
+@Dependent
+class CaptureJobRepository {
+    /** @param decided whether it is refused, or final and in the read model */
+    record Sent(long submission, int sending, boolean decided, String refusal) {}
+
+    private final Session session;
+    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+
+    @Inject
+    CaptureJobRepository(Session session, EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory) {
+        this.session = session;
+        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+    }
+
+    /** An organisation's captures are worked on in the order in which they came. */
+    Optional<OpenCapture> oldestOpen() {
+        return Sql.of(
+                        "SELECT number, id, account_id, on_error = 'ROLLBACK', state = 'PLANNED', failures, revision, automatic, seen_height, awaited_batches, awaited_until FROM epcis_capture FORCE INDEX (epcis_capture_state) WHERE "
+                                + OpenCapture.IS_OPEN + " ORDER BY number LIMIT 1")
+                .list(session, (row) -> new OpenCapture(this, epcisCaptureRepositoryFactory, row))
+                .stream()
+                .findFirst();
+    }
+
+    static Map<Integer, KeptEvent> allPending(EpcisCaptureRepository rows) {
+        return rows.pending(Sql.of("TRUE"));
+    }
+
+    long insert(String id, String accountId, Capture.OnError onError, long now) {
+        return Sql.of(
+                        "INSERT INTO epcis_capture (id, account_id, on_error, state, created_at) VALUES (?, ?, ?, 'NEW', ?)",
+                        id,
+                        accountId,
+                        onError.name(),
+                        now)
+                .insertedId(session);
+    }
+
+    long countOpen() {
+        return Sql.of("SELECT COUNT(*) FROM epcis_capture WHERE " + OpenCapture.IS_OPEN)
+                .number(session);
+    }
+
+    List<Capture> listBefore(String before, int rowsMax, int errorsInListsMax) {
+        return Sql.of(
+                        "SELECT number FROM epcis_capture WHERE NOT automatic AND number < ? ORDER BY number DESC LIMIT ?",
+                        before.isEmpty()
+                                ? Long.MAX_VALUE
+                                : epcisCaptureRepositoryFactory
+                                        .of(before)
+                                        .map(EpcisCaptureRepository::number)
+                                        .orElse(0L),
+                        rowsMax)
+                .list(
+                        session,
+                        row -> epcisCaptureRepositoryFactory
+                                .create(row.getLong(1))
+                                .read(errorsInListsMax));
+    }
+
+    void makePendingAgain(long number) {
+        Sql.of(
+                        "INSERT INTO epcis_pending (capture, place, " + EpcisEventRepository.KEPT_COLUMNS
+                                + ") SELECT capture, place, " + EpcisEventRepository.KEPT_COLUMNS
+                                + " FROM epcis_open WHERE capture = ? AND NOT is_copy",
+                        number)
+                .execute(session);
+    }
+
+    static void deleteFaultsForRetry(EpcisCaptureRepository rows) {
+        Sql.of(
+                        "DELETE FROM epcis_fault WHERE capture = ? AND (refuses AND code <> 'epcis.form' OR place IN (?))",
+                        rows.number(),
+                        rows.places("epcis_pending", "TRUE"))
+                .execute(rows.session());
+    }
+
+    Optional<EpcisCaptureRepository> lockIfOpen(String capture) {
+        return Sql.of(
+                        "SELECT number FROM epcis_capture c WHERE id = ? AND state = 'ENDED' AND EXISTS (SELECT 1 FROM epcis_open o WHERE o.capture = c.number AND NOT o.is_copy) FOR UPDATE",
+                        Sql.ascii(capture))
+                .first(session, row -> epcisCaptureRepositoryFactory.create(row.getLong(1)));
+    }
+
+    long lockRevision(long number) {
+        return Sql.of("SELECT COALESCE(MAX(revision), -1) FROM epcis_capture WHERE number = ? FOR UPDATE", number)
+                .number(session);
+    }
+
+    long insertAutomatic(String id, String account, long now) {
+        return Sql.of(
+                        "INSERT INTO epcis_capture (id, account_id, on_error, state, created_at, automatic) VALUES (?, ?, 'PROCEED', 'NEW', ?, TRUE)",
+                        id,
+                        account,
+                        now)
+                .insertedId(session);
+    }
+
+    static void dropRepeated(EpcisCaptureRepository rows, ArrivedEvents arrived) {
+        rows.drop(Sql.of("place IN (?)", arrived.repeated));
+    }
+
+    void insertSubmissions(List<Long> submissions, OpenCapture capture) {
+        Sql.insert(
+                session,
+                "INSERT INTO epcis_submission (outbox_id, capture, sending)",
+                submissions.stream()
+                        .map(id -> List.of(id, capture.number, capture.revision()))
+                        .toList(),
+                "");
+    }
+
+    List<Sent> submissionsOf(OpenCapture capture) {
+        return Sql.of(
+                        "SELECT o.id, s.sending, o.state = 'REFUSED' OR o.state = 'FINAL' AND o.height <= (SELECT height FROM rm_cursor), IF(o.state = 'REFUSED', CONCAT_WS(', ', o.reason, o.detail), '') FROM epcis_submission s JOIN outbox o ON o.id = s.outbox_id WHERE s.capture = ?",
+                        capture.number)
+                .list(session, row -> new Sent(row.getLong(1), row.getInt(2), row.getBoolean(3), row.getString(4)));
+    }
+}

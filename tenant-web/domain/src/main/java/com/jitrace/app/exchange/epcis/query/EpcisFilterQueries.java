@@ -1,0 +1,37 @@
+package com.jitrace.app.exchange.epcis.query;
+
+import com.jitrace.app.exchange.epcis.store.IndexedField;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.hibernate.Session;
+
+/** What this package reads from the tables of others. */
+@Dependent
+class EpcisFilterQueries {
+
+    private final Session session;
+
+    @Inject
+    EpcisFilterQueries(Session session) {
+        this.session = session;
+    }
+
+    /** A condition on the index that finds at least all that match. */
+    static Sql condition(EpcPattern pattern, IndexedField field) {
+        String term = field.term(pattern.start());
+        return pattern.open()
+                ? Sql.of("term >= ? AND term < ?", term, term + Character.toString(Character.MAX_CODE_POINT))
+                : Sql.of("term = ?", term);
+    }
+
+    List<String> nextValue(IndexedField field, String after) {
+        return Sql.of(
+                        "SELECT term FROM epcis_term WHERE term > ? AND ? ORDER BY term LIMIT 1",
+                        field.term(after),
+                        condition(EpcPattern.any(), field))
+                .list(session, row -> field.value(new String(row.getBytes(1), StandardCharsets.UTF_8)));
+    }
+}

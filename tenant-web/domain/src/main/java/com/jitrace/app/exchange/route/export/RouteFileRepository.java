@@ -1,0 +1,55 @@
+package com.jitrace.app.exchange.route.export;
+
+import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code route_file} in the open database. */
+@Dependent
+class RouteFileRepository {
+
+    private final Session session;
+
+    @Inject
+    RouteFileRepository(Session session) {
+        this.session = session;
+    }
+
+    Optional<OutgoingFile> undelivered(Route route) {
+        return Sql.of("SELECT name, count, content FROM route_file WHERE route_id = ?", route.id())
+                .list(session, row -> new OutgoingFile(row.getString(1), row.getInt(2), unpacked(row.getBytes(3))))
+                .stream()
+                .findFirst();
+    }
+
+    void keep(OutgoingFile file, Route route) {
+        Sql.of(
+                        "INSERT INTO route_file (route_id, name, count, content) VALUES (?, ?, ?, ?)",
+                        route.id(),
+                        file.name(),
+                        file.count(),
+                        file.packed())
+                .execute(session);
+    }
+
+    void forget(OutgoingFile file, Route route) {
+        Sql.of("DELETE FROM route_file WHERE route_id = ? AND name = ?", route.id(), file.name())
+                .execute(session);
+    }
+
+    private static byte[] unpacked(byte[] packed) {
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

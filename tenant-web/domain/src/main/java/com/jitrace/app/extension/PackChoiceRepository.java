@@ -1,0 +1,43 @@
+package com.jitrace.app.extension;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.document.StoredValues;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code pack_choice} in the open database. */
+@Dependent
+class PackChoiceRepository {
+
+    private final Session session;
+
+    @Inject
+    PackChoiceRepository(Session session) {
+        this.session = session;
+    }
+
+    List<PackChoice> all() {
+        return Sql.of("SELECT pack, enabled, settings, stop_on_failure FROM pack_choice")
+                .list(
+                        session,
+                        row -> new PackChoice(
+                                row.getString(1),
+                                row.getBoolean(2),
+                                StoredValues.read(row.getString(3)),
+                                row.getBoolean(4)));
+    }
+
+    void store(PackChoice choice) {
+        Sql.insert(
+                session,
+                "INSERT INTO pack_choice (pack, enabled, settings, stop_on_failure)",
+                List.of(List.of(
+                        choice.pack(),
+                        choice.enabled(),
+                        StoredValues.json(choice.settings()).toString(),
+                        choice.stopOnFailure())),
+                " ON DUPLICATE KEY UPDATE enabled = VALUES(enabled), settings = VALUES(settings), stop_on_failure = VALUES(stop_on_failure)");
+    }
+}

@@ -1,0 +1,34 @@
+package com.jitrace.app.extension;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.document.StoredValues;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code pack_label} in the open database. */
+@Dependent
+class PackLabelRepository {
+
+    private final Session session;
+
+    @Inject
+    PackLabelRepository(Session session) {
+        this.session = session;
+    }
+
+    List<Map.Entry<String, String>> all() {
+        return Sql.of("SELECT pack, labels FROM pack_label")
+                .list(session, row -> Map.entry(row.getString(1), row.getString(2)));
+    }
+
+    void store(String packDescriptionId, Map<String, String> merged) {
+        Sql.of(
+                        "REPLACE INTO pack_label (pack, labels) VALUES (?, ?)",
+                        packDescriptionId,
+                        StoredValues.json(merged).toString())
+                .execute(session);
+    }
+}

@@ -1,0 +1,28 @@
+package com.jitrace.app.goods.adoption;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code serial_permit} in the open database. */
+@Dependent
+public class SerialPermitRepository {
+
+    private final Session session;
+
+    @Inject
+    SerialPermitRepository(Session session) {
+        this.session = session;
+    }
+
+    public List<SerialPermit> all() {
+        return Sql.of("SELECT * FROM serial_permit ORDER BY gtin").list(session, SerialPermit.class);
+    }
+
+    Optional<SerialPermit> find(String gtin) {
+        return Sql.of("SELECT * FROM serial_permit WHERE gtin = ?", gtin).first(session, SerialPermit.class);
+    }
+}

@@ -1,0 +1,73 @@
+package com.jitrace.app.goods.catalogue;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Reads and writes the tables {@code brand_colour} and {@code brand_words} in the open database. */
+@Dependent
+public class BrandPresentationRepository {
+    /** The condition that the brand hides the names of its partners' territories from consumers. */
+    public static final Sql HIDES_TERRITORIES = Sql.of("EXISTS (SELECT 1 FROM brand_colour WHERE territory_hidden)");
+
+    private final Session session;
+
+    @Inject
+    BrandPresentationRepository(Session session) {
+        this.session = session;
+    }
+
+    BrandLook readLook() {
+        return Sql.of("SELECT colour, IF(accent = '', colour, accent), logo, blocks FROM brand_colour")
+                .list(
+                        session,
+                        row -> new BrandLook(
+                                new BrandColour(row.getString(1)),
+                                new BrandColour(row.getString(2)),
+                                row.getString(3),
+                                PageBlock.inOrder(row.getString(4))))
+                .stream()
+                .findFirst()
+                .orElse(BrandLook.PLAIN);
+    }
+
+    BrandWords merge(BrandWords brandWords) {
+        return session.merge(brandWords);
+    }
+
+    void storeLogo(String picture) {
+        Sql.of(
+                        "INSERT INTO brand_colour (id, colour, logo) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE logo = VALUES(logo)",
+                        BrandColour.PLAIN.hex(),
+                        picture)
+                .execute(session);
+    }
+
+    void storeLook(BrandLook look) {
+        Sql.of(
+                        "INSERT INTO brand_colour (id, colour, accent, blocks) VALUES (1, ?, ?, ?) ON DUPLICATE KEY UPDATE colour = VALUES(colour), accent = VALUES(accent), blocks = VALUES(blocks)",
+                        look.colour().hex(),
+                        look.accent().hex(),
+                        look.blocks().stream().map(PageBlock::name).collect(Collectors.joining(",")))
+                .execute(session);
+    }
+
+    long territoryHidden() {
+        return Sql.of("SELECT ?", HIDES_TERRITORIES).number(session);
+    }
+
+    void setTerritoryHidden(boolean hidden) {
+        Sql.of(
+                        "INSERT INTO brand_colour (id, colour, territory_hidden) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE territory_hidden = VALUES(territory_hidden)",
+                        BrandColour.PLAIN.hex(),
+                        hidden)
+                .execute(session);
+    }
+
+    List<BrandWords> allWords() {
+        return session.createQuery("from BrandWords w", BrandWords.class).list();
+    }
+}

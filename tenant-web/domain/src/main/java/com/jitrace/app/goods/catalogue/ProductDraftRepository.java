@@ -1,0 +1,57 @@
+package com.jitrace.app.goods.catalogue;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code product_draft} in the open database. */
+@Dependent
+class ProductDraftRepository {
+
+    private final Session session;
+
+    @Inject
+    ProductDraftRepository(Session session) {
+        this.session = session;
+    }
+
+    void store(Gtin gtin, ProductData sheet, long now) {
+        Sql.of(
+                        "REPLACE INTO product_draft (gtin, name, sheet, written_at) VALUES (?, ?, ?, ?)",
+                        gtin.value(),
+                        sheet.name(),
+                        sheet.json().toString(),
+                        now)
+                .execute(session);
+    }
+
+    List<ProductDrafts.DraftName> names() {
+        return Sql.of("SELECT gtin, name, written_at FROM product_draft ORDER BY written_at DESC")
+                .list(session, row -> new ProductDrafts.DraftName(row.getString(1), row.getString(2), row.getLong(3)));
+    }
+
+    List<String> sheetOf(String gtin) {
+        return Sql.of("SELECT sheet FROM product_draft WHERE gtin = ?", Sql.ascii(gtin))
+                .texts(session);
+    }
+
+    List<ProductDrafts.StaffFields> staffFields(ProductDrafts.StaffFields published, String gtin) {
+        Sql query = Sql.of(
+                "SELECT COALESCE(sku, ?) AS sku, COALESCE(unit, ?) AS unit FROM product_draft WHERE gtin = ?",
+                published.sku(),
+                published.unit(),
+                Sql.ascii(gtin));
+        return query.list(session, ProductDrafts.StaffFields.class);
+    }
+
+    void setStaffFields(String sku, String unit, String gtin) {
+        Sql.of("UPDATE product_draft SET sku = ?, unit = ? WHERE gtin = ?", sku, unit, Sql.ascii(gtin))
+                .execute(session);
+    }
+
+    void delete(String gtin) {
+        Sql.of("DELETE FROM product_draft WHERE gtin = ?", Sql.ascii(gtin)).execute(session);
+    }
+}

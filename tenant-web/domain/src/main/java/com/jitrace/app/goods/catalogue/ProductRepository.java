@@ -1,0 +1,121 @@
+package com.jitrace.app.goods.catalogue;
+
+import com.jitrace.app.extension.PackDescription;
+import com.jitrace.app.organisation.persistence.RowLocks;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code product} in the open database. */
+@Dependent
+public class ProductRepository {
+    record Wanted(String id, String gtin, String name, String pictureAddresses) {}
+
+    private final Session session;
+
+    @Inject
+    ProductRepository(Session session) {
+        this.session = session;
+    }
+
+    public Optional<Product> find(String id) {
+        return Optional.ofNullable(session.find(Product.class, Sql.ascii(id)));
+    }
+
+    /** The names of the products with these ids, sorted. */
+    public List<String> names(Collection<String> ids) {
+        return Sql.of("SELECT name FROM product WHERE id IN (?) ORDER BY name", ids)
+                .texts(session);
+    }
+
+    /** The rows {@code id, name, unit} of all products, also of withdrawn ones. */
+    public static Sql allNames() {
+        return Sql.of("SELECT id, name, unit FROM product");
+    }
+
+    Optional<Product> findByGtin(Gtin gtin) {
+        return session.createQuery("from Product p where p.gtin = :gtin", Product.class)
+                .setParameter("gtin", gtin.value())
+                .uniqueResultOptional();
+    }
+
+    public List<String> gtins() {
+        return Sql.of("SELECT gtin FROM product").texts(session);
+    }
+
+    List<Product> listed(int offset, int rowsMax) {
+        return session.createQuery("from Product p where p.withdrawn = false order by p.name, p.id", Product.class)
+                .setFirstResult(offset)
+                .setMaxResults(rowsMax)
+                .list();
+    }
+
+    int setRecordsUnsealing(boolean records, String productId) {
+        return Sql.of("UPDATE product SET records_unsealing = ? WHERE id = ?", records, productId)
+                .update(session);
+    }
+
+    List<Product> withSku(String sku) {
+        return session.createQuery("from Product p where p.sku = :sku and p.withdrawn = false", Product.class)
+                .setParameter("sku", sku)
+                .setMaxResults(2)
+                .list();
+    }
+
+    void flush() {
+        session.flush();
+    }
+
+    void setPictureAddresses(List<String> pictureAddresses, String value) {
+        Sql.of("UPDATE product SET picture_addresses = ? WHERE gtin = ?", String.join("\n", pictureAddresses), value)
+                .execute(session);
+    }
+
+    List<Wanted> wantingPictures(CanonicalJson parameters) {
+        return Sql.of(
+                        "SELECT id, gtin, name, picture_addresses FROM product WHERE gtin IN (?) AND picture_addresses IS NOT NULL ORDER BY name, id",
+                        parameters.texts("gtins"))
+                .list(session, Wanted.class);
+    }
+
+    Optional<Product> lock(String id) {
+        return RowLocks.lock(session, Product.class, Sql.ascii(id));
+    }
+
+    void clearPictureAddresses(String wantedId) {
+        Sql.of("UPDATE product SET picture_addresses = NULL WHERE id = ?", wantedId)
+                .execute(session);
+    }
+
+    List<Product> withGtins(List<String> gtins) {
+        return session.createQuery("from Product p where p.gtin in :gtins", Product.class)
+                .setParameter("gtins", gtins)
+                .list();
+    }
+
+    long usesFieldsOf(PackDescription pack) {
+        return Sql.of(
+                        "SELECT EXISTS (SELECT 1 FROM product WHERE sheet LIKE ? AND JSON_KEYS(sheet, '$.attributes') LIKE ?)",
+                        Sql.containing('"' + pack.qualified("")),
+                        Sql.containing('"' + pack.qualified("")))
+                .number(session);
+    }
+
+    void insert(Product product) {
+        session.persist(product);
+    }
+
+    public List<String> idsByGtinOrId(String named) {
+        return Sql.of("SELECT id FROM product WHERE gtin = ? OR id = ?", named, named)
+                .texts(session);
+    }
+
+    public List<String> nameOf(String product) {
+        return Sql.of("SELECT name FROM product WHERE id = ?", product).texts(session);
+    }
+}

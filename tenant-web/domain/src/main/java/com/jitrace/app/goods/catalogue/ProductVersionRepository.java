@@ -1,0 +1,95 @@
+package com.jitrace.app.goods.catalogue;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code product_version} in the open database. */
+@Dependent
+public class ProductVersionRepository {
+    private static final int LATER_VERSIONS_MAX = 50;
+
+    private final Session session;
+
+    @Inject
+    ProductVersionRepository(Session session) {
+        this.session = session;
+    }
+
+    /** The newest version with each set of attributes that the product has had, newest first, with the time at which it first had that set. */
+    public List<PastSheet> withDistinctAttributes(String product) {
+        return read(product, Sql.of("""
+                SELECT MAX(p.version) AS version, MIN(p.written_at) AS written_at FROM product_version p JOIN document s ON s.hash = p.sheet_hash
+                WHERE p.product_id = ? GROUP BY SHA2(JSON_EXTRACT(s.content, '$.attributes'), 256)""", product));
+    }
+
+    public Optional<PastSheet> sheetNumbered(String product, int version) {
+        return newest(product, Sql.of("version = ?", version));
+    }
+
+    public Optional<PastSheet> sheetAt(String product, long time) {
+        return newest(product, Sql.of("written_at <= ?", time));
+    }
+
+    /** Its attributes. One that it lacks has the value with which it was added, because a still later one may describe the next vintage. */
+    Map<String, String> firstValues(PastSheet pastSheet, String product, Set<String> wanted) {
+        Map<String, String> values = new HashMap<>();
+        if (!pastSheet.sheet().attributes().keySet().containsAll(wanted)) {
+            Sql later = Sql.of(
+                    "SELECT version, written_at FROM product_version WHERE product_id = ? AND version > ? ORDER BY version LIMIT ?",
+                    product,
+                    pastSheet.version(),
+                    LATER_VERSIONS_MAX);
+            read(product, later)
+                    .forEach(newestFirst -> values.putAll(newestFirst.sheet().attributes()));
+            values.keySet().retainAll(wanted);
+        }
+        values.putAll(pastSheet.sheet().attributes());
+        return values;
+    }
+
+    /** The versions of a product, newest first. */
+    List<ProductVersion> versionsOf(String product) {
+        return session.createQuery(
+                        "from ProductVersion v where v.id.productId = :product order by v.id.version desc",
+                        ProductVersion.class)
+                .setParameter("product", product)
+                .list();
+    }
+
+    void insert(ProductVersion productVersion) {
+        session.persist(productVersion);
+    }
+
+    private Optional<PastSheet> newest(String product, Sql condition) {
+        return read(
+                        product,
+                        Sql.of(
+                                "SELECT version, written_at FROM product_version WHERE product_id = ? AND ? ORDER BY version DESC LIMIT 1",
+                                product,
+                                condition))
+                .stream()
+                .findFirst();
+    }
+
+    private List<PastSheet> read(String product, Sql chosen) {
+        return Sql.of("""
+                SELECT c.version, c.written_at, d.content FROM (?) c JOIN product_version v ON v.product_id = ? AND v.version = c.version
+                JOIN document d ON d.hash = v.sheet_hash ORDER BY c.version DESC""", chosen, product)
+                .list(
+                        session,
+                        row -> new PastSheet(
+                                row.getInt(1),
+                                row.getLong(2),
+                                ProductData.parse(
+                                        CanonicalJson.parse(row.getString(3).getBytes(StandardCharsets.UTF_8)))));
+    }
+}

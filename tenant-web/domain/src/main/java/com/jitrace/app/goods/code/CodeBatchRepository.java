@@ -1,0 +1,108 @@
+package com.jitrace.app.goods.code;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.outbox.OutboxRow;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code code_batch} in the open database. */
+@Dependent
+public class CodeBatchRepository {
+    private static final List<CodeBatch.State> LIVE = List.of(CodeBatch.State.ORDERED, CodeBatch.State.SENT);
+
+    private final Session session;
+
+    @Inject
+    CodeBatchRepository(Session session) {
+        this.session = session;
+    }
+
+    /** Of a batch whose issue was sent. */
+    public long submission(String ref) {
+        return session.find(CodeBatch.class, ref).outboxId();
+    }
+
+    long reserved(String licence) {
+        return session
+                .createQuery(
+                        "select b from CodeBatch b where b.licenceId = :licence and b.state in (:live)"
+                                + " and not exists (select c.ref from CertifiedBatch c where c.ref = b.ref)"
+                                + " and not exists (select o.id from OutboxRow o where o.id = b.outboxId"
+                                + " and o.state = :refused)",
+                        CodeBatch.class)
+                .setParameter("licence", licence)
+                .setParameterList("live", LIVE)
+                .setParameter("refused", OutboxRow.State.REFUSED)
+                .list()
+                .stream()
+                .mapToLong(CodeBatch::count)
+                .sum();
+    }
+
+    /** Codes of these batches that are reserved or issued, without orders that were given up or refused by the chain. */
+    long held(Collection<String> refs) {
+        return session
+                .createQuery(
+                        "select b from CodeBatch b where b.ref in (:refs) and b.state in (:live)"
+                                + " and not exists (select o.id from OutboxRow o where o.id = b.outboxId"
+                                + " and o.state = :refused)",
+                        CodeBatch.class)
+                .setParameterList("refs", refs)
+                .setParameterList("live", LIVE)
+                .setParameter("refused", OutboxRow.State.REFUSED)
+                .list()
+                .stream()
+                .mapToLong(CodeBatch::count)
+                .sum();
+    }
+
+    public boolean hasItem(String ref, int first) {
+        return Sql.of("SELECT COUNT(*) FROM code_batch WHERE ref = ? AND count > ?", ref, first)
+                        .number(session)
+                > 0;
+    }
+
+    public List<String> refs() {
+        return session.createQuery("select b.ref from CodeBatch b", String.class)
+                .list();
+    }
+
+    public Optional<CodeBatch> find(String id) {
+        return Optional.ofNullable(session.find(CodeBatch.class, Sql.ascii(id)));
+    }
+
+    CodeBatch merge(CodeBatch codeBatch) {
+        return session.merge(codeBatch);
+    }
+
+    void flush() {
+        session.flush();
+    }
+
+    List<CodeBatch> list(String product, int offset, int rowsMax) {
+        return session.createQuery(
+                        "from CodeBatch b where :product in ('', b.productId) order by b.orderedAt desc, b.ref",
+                        CodeBatch.class)
+                .setParameter("product", Sql.ascii(product))
+                .setFirstResult(offset)
+                .setMaxResults(rowsMax)
+                .list();
+    }
+
+    void insert(CodeBatch codeBatch) {
+        session.persist(codeBatch);
+    }
+
+    public boolean hasAny() {
+        return Sql.of("SELECT COUNT(*) FROM code_batch").number(session) == 0;
+    }
+
+    public Map<String, Long> countsByRef() {
+        return Sql.of("SELECT ref, count FROM code_batch").sums(session);
+    }
+}

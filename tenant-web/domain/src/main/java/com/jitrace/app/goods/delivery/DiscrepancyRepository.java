@@ -1,0 +1,29 @@
+package com.jitrace.app.goods.delivery;
+
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code discrepancy} in the open database. */
+@Dependent
+class DiscrepancyRepository {
+
+    private final Session session;
+
+    @Inject
+    DiscrepancyRepository(Session session) {
+        this.session = session;
+    }
+
+    void insert(Discrepancy discrepancy) {
+        session.persist(discrepancy);
+    }
+
+    List<Discrepancy> list(int offset, int discrepanciesMax) {
+        return session.createQuery("from Discrepancy d order by d.createdAt desc, d.id", Discrepancy.class)
+                .setFirstResult(offset)
+                .setMaxResults(discrepanciesMax)
+                .list();
+    }
+}

@@ -1,0 +1,32 @@
+package com.jitrace.app.goods.firstlabel;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code first_label} in the open database. */
+@Dependent
+class FirstLabelRepository {
+
+    private final Session session;
+
+    @Inject
+    FirstLabelRepository(Session session) {
+        this.session = session;
+    }
+
+    FirstLabelRow find() {
+        return Sql.of("SELECT * FROM first_label")
+                .first(session, FirstLabelRow.class)
+                .orElseGet(() -> new FirstLabelRow("", "", "", 0));
+    }
+
+    void store(String productId, String ref, String printId, long outboxId) {
+        Sql.of(
+                        "REPLACE INTO first_label (id, product_id, ref, print_id, outbox_id) VALUES (1, ?)",
+                        List.of(productId, ref, printId, outboxId))
+                .execute(session);
+    }
+}

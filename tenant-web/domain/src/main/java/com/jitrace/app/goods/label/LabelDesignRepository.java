@@ -1,0 +1,37 @@
+package com.jitrace.app.goods.label;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code label_design} in the open database. */
+@Dependent
+class LabelDesignRepository {
+
+    private final Session session;
+
+    @Inject
+    LabelDesignRepository(Session session) {
+        this.session = session;
+    }
+
+    List<DesigningLabels.Saved> all() {
+        return Sql.of("SELECT id, design FROM label_design ORDER BY changed_at DESC, id")
+                .list(session, row -> new DesigningLabels.Saved(row.getString(1), LabelDesign.parse(row.getString(2))));
+    }
+
+    void store(String savedId, String stored, long now) {
+        Sql.of(
+                        "INSERT INTO label_design (id, design, changed_at) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE design = VALUES(design), changed_at = VALUES(changed_at)",
+                        savedId,
+                        stored,
+                        now)
+                .execute(session);
+    }
+
+    void delete(String id) {
+        Sql.of("DELETE FROM label_design WHERE id = ?", id).execute(session);
+    }
+}

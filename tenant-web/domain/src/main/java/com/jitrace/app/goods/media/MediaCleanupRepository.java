@@ -1,0 +1,59 @@
+package com.jitrace.app.goods.media;
+
+import com.jitrace.app.goods.media.kind.Kind;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Reads and writes the tables {@code media_file} and {@code media_part} in the open database. */
+@Dependent
+public class MediaCleanupRepository {
+
+    private final Session session;
+
+    @Inject
+    MediaCleanupRepository(Session session) {
+        this.session = session;
+    }
+
+    /** A file in the session's database. */
+    public Optional<MediaFile> find(String hash) {
+        return Optional.ofNullable(session.find(MediaFile.class, hash));
+    }
+
+    /** Those of these files that the session's database has, by their hashes. */
+    public Map<String, MediaFile> findAll(Collection<String> hashes) {
+        return session
+                .findMultiple(
+                        MediaFile.class,
+                        hashes.stream().filter(Hash::isHex).distinct().toList())
+                .stream()
+                .filter(Objects::nonNull)
+                .collect(Collectors.toMap(MediaFile::hash, file -> file));
+    }
+
+    List<MediaFile> documents(int listedMax) {
+        return session.createQuery(
+                        "from MediaFile f where f.mediaType <> :picture order by f.addedAt desc, f.hash",
+                        MediaFile.class)
+                .setParameter("picture", Kind.JPEG.mediaType())
+                .setMaxResults(listedMax)
+                .list();
+    }
+
+    Optional<MediaPart> findMediaPart(MediaPart.Id id) {
+        return Optional.ofNullable(session.find(MediaPart.class, id));
+    }
+
+    public List<String> hashes() {
+        return Sql.of("SELECT hash FROM media_file").texts(session);
+    }
+}

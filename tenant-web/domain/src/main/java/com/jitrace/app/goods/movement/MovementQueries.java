@@ -1,0 +1,54 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.expected.ItemMap;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.BatchItems;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** What this package reads from the tables of others. */
+@Dependent
+class MovementQueries {
+
+    private final Session session;
+    private final ItemEventRepository itemEventRepository;
+    private final RunRepository runRepository;
+
+    @Inject
+    MovementQueries(Session session, ItemEventRepository itemEventRepository, RunRepository runRepository) {
+        this.session = session;
+        this.itemEventRepository = itemEventRepository;
+        this.runRepository = runRepository;
+    }
+
+    LastSteps lastSteps(List<BatchItems> items) {
+        ItemMap<Optional<ItemEvent>> last = new ItemMap<>(Optional.empty());
+        items.forEach(some -> itemEventRepository
+                .near(some.batch(), Run.Span.of(some), Long.MAX_VALUE)
+                .forEach(step -> last.put(step.ref(), step.first(), step.last(), Optional.of(step))));
+        return new LastSteps(last.of(items));
+    }
+
+    long rightsToRelease() {
+        return Sql.of("SELECT ?", ReadModelQueries.anyAuthorisationFor(Act.RELEASE.written()))
+                .number(session);
+    }
+
+    List<ItemRun> runsOfPartners(Set<String> partners) {
+        return runRepository.unmarkedWhere(Sql.of(
+                "r.status = 'released' AND (r.addressee IN (?) OR r.addressee = '' AND r.custodian IN (?))",
+                partners,
+                partners));
+    }
+}

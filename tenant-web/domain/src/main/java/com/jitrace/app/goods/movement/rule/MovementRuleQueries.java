@@ -1,0 +1,78 @@
+package com.jitrace.app.goods.movement.rule;
+
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.BatchItems;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** What this package reads from the tables of others. */
+@Dependent
+class MovementRuleQueries {
+
+    private final Session session;
+    private final ShareRunQueries shareRunQueries;
+
+    @Inject
+    MovementRuleQueries(Session session, ShareRunQueries shareRunQueries) {
+        this.session = session;
+        this.shareRunQueries = shareRunQueries;
+    }
+
+    /** Judged in the brand's read model, which has every step. */
+    boolean isBack(NamedGoods goods, String sender, String addressee) {
+        if (Sql.of("SELECT COUNT(*) FROM rm_batch WHERE ref = ? AND brand = ?", goods.ref(), addressee)
+                        .number(session)
+                > 0) {
+            return true;
+        }
+        Map<String, Long> firstSteps = Sql.of(
+                        "SELECT author, MIN(leaf_index) FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
+                                + " AND act IN ('commission', 'release', 'receive') GROUP BY author",
+                        goods.ref(),
+                        goods.last(),
+                        goods.first())
+                .sums(session);
+        return firstSteps.getOrDefault(addressee, Long.MAX_VALUE) < firstSteps.getOrDefault(sender, Long.MAX_VALUE);
+    }
+
+    boolean hasExpiredLot(BrandShare share, LocalDate day) {
+        Sql anyExpired = Sql.of(
+                "SELECT EXISTS (SELECT 1 FROM production_lot WHERE product_id IN (?) AND expires_on <> '' AND expires_on < ?)",
+                share.products(),
+                day.toString());
+        return anyExpired.number(session) == 1;
+    }
+
+    List<String> pastExpiryDays(Set<String> products, LocalDate day, List<BatchItems> items) {
+        return Sql.of(
+                        "SELECT DISTINCT l.expires_on FROM production_lot l WHERE l.product_id IN (?) AND l.expires_on <> '' AND l.expires_on < ?"
+                                + " AND EXISTS (SELECT 1 FROM rm_run r WHERE r.lot = l.id AND r.ref IN (?))",
+                        products,
+                        day.toString(),
+                        items.stream().map(BatchItems::batch).toList())
+                .texts(session);
+    }
+
+    List<NamedGoods> goodsExpiringOn(BrandShare share, String expiry) {
+        return shareRunQueries.releasedWhere(
+                List.of(share), Sql.of("r.lot IN (SELECT id FROM production_lot WHERE expires_on = ?)", expiry));
+    }
+
+    List<String> withdrawnNames(Movement movement) {
+        Sql names = Sql.of(
+                "SELECT name FROM product WHERE withdrawn = 1 AND id IN (?)",
+                movement.shares().stream()
+                        .flatMap(share -> share.products().stream())
+                        .distinct()
+                        .toList());
+        return names.texts(session);
+    }
+}

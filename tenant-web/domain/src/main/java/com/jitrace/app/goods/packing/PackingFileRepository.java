@@ -1,0 +1,34 @@
+package com.jitrace.app.goods.packing;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code packing_file} in the open database. */
+@Dependent
+class PackingFileRepository {
+
+    private final Session session;
+
+    @Inject
+    PackingFileRepository(Session session) {
+        this.session = session;
+    }
+
+    void insert() {
+        Sql.of("INSERT INTO packing_file (id, content) VALUES ('turn', '') ON DUPLICATE KEY UPDATE id = id")
+                .execute(session);
+    }
+
+    List<String> content(CanonicalJson parameters) {
+        return Sql.of("SELECT content FROM packing_file WHERE id = ?", parameters.text("file"))
+                .texts(session);
+    }
+
+    void delete(CanonicalJson parameters) {
+        Sql.of("DELETE FROM packing_file WHERE id = ?", parameters.text("file")).execute(session);
+    }
+}

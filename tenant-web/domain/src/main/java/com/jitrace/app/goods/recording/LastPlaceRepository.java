@@ -1,0 +1,29 @@
+package com.jitrace.app.goods.recording;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code last_place} in the open database. */
+@Dependent
+class LastPlaceRepository {
+
+    private final Session session;
+
+    @Inject
+    LastPlaceRepository(Session session) {
+        this.session = session;
+    }
+
+    List<PlaceInput> find(String accountId) {
+        return Sql.of("SELECT region, city FROM last_place WHERE account_id = ?", accountId)
+                .list(session, row -> new PlaceInput(row.getString(1), row.getString(2)));
+    }
+
+    void store(String accountId, String region, String city) {
+        Sql.of("REPLACE INTO last_place (account_id, region, city) VALUES (?, ?, ?)", accountId, region, city)
+                .execute(session);
+    }
+}

@@ -1,0 +1,91 @@
+package com.jitrace.app.governance;
+
+import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.persistence.RowLocks;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code application} in the open database. */
+@Dependent
+class ApplicationRepository {
+
+    private final Session session;
+
+    @Inject
+    ApplicationRepository(Session session) {
+        this.session = session;
+    }
+
+    /** The application for which a proposal with this content was made. */
+    Optional<Application> ofProposal(CanonicalJson content) {
+        return content.fields().containsKey("application")
+                ? Optional.ofNullable(session.find(Application.class, content.text("application")))
+                : Optional.empty();
+    }
+
+    List<Application> waiting() {
+        return session.createQuery(
+                        "from Application a where a.state in (:states) order by a.createdAt, a.id", Application.class)
+                .setParameterList("states", List.of(Application.State.OPEN, Application.State.PROPOSED))
+                .setMaxResults(Applying.OPEN_MAX)
+                .list();
+    }
+
+    List<Application> list(int offset, int rowsMax) {
+        return session.createQuery(
+                        "from Application a order by case when a.state = :open then 0 else 1 end, sign(a.provedAt) desc, a.createdAt desc, a.id",
+                        Application.class)
+                .setParameter("open", Application.State.OPEN)
+                .setFirstResult(offset)
+                .setMaxResults(rowsMax)
+                .list();
+    }
+
+    List<Application> open(int rowsMax) {
+        return session.createQuery(
+                        "from Application a where a.state = :open order by sign(a.provedAt) desc, a.createdAt, a.id",
+                        Application.class)
+                .setParameter("open", Application.State.OPEN)
+                .setMaxResults(rowsMax)
+                .list();
+    }
+
+    Optional<Application> find(String id) {
+        return Optional.ofNullable(session.find(Application.class, id));
+    }
+
+    Optional<Application> lock(String id) {
+        return RowLocks.lock(session, Application.class, id);
+    }
+
+    long countProposed(OrganisationId partner) {
+        return Sql.of("SELECT COUNT(*) FROM application WHERE state = 'PROPOSED' AND partner_id = ?", partner.value())
+                .number(session);
+    }
+
+    void insert(Application application) {
+        session.persist(application);
+    }
+
+    void deleteUnproved(String applicationId) {
+        Sql.of("DELETE FROM application WHERE id = ? AND proved_at = 0", applicationId)
+                .execute(session);
+    }
+
+    List<String> proposedNames() {
+        return Sql.of("SELECT display_name FROM application WHERE state = 'PROPOSED'")
+                .texts(session);
+    }
+
+    Optional<Application> findByKey(String key) {
+        return session.createQuery("from Application a where a.keyHash = :hash", Application.class)
+                .setParameter("hash", Secrets.sha256(key))
+                .uniqueResultOptional();
+    }
+}

@@ -1,0 +1,80 @@
+package com.jitrace.app.governance.branddomain;
+
+import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code brand_domain} in the open database. */
+@Dependent
+class BrandDomainRepository {
+
+    private final Session session;
+
+    @Inject
+    BrandDomainRepository(Session session) {
+        this.session = session;
+    }
+
+    List<BrandDomain> ofBrand(String brand) {
+        return Sql.of("SELECT name, token, state FROM brand_domain WHERE organisation_id = ? ORDER BY name", brand)
+                .list(
+                        session,
+                        row -> new BrandDomain(
+                                row.getString(1), row.getString(2), BrandDomain.DomainState.valueOf(row.getString(3))));
+    }
+
+    void moveTo(BrandDomain domain, String brand, BrandDomain.DomainState next) {
+        Sql.of(
+                        "UPDATE brand_domain SET state = ?, validated_name = name WHERE organisation_id = ? AND name = ?",
+                        next.name(),
+                        brand,
+                        domain.name())
+                .execute(session);
+    }
+
+    void delete(BrandDomain domain, String brand) {
+        Sql.of("DELETE FROM brand_domain WHERE organisation_id = ? AND name = ?", brand, domain.name())
+                .execute(session);
+    }
+
+    Map<String, ServedDomains.ServedDomain> served(BaseUrl platform) {
+        return Sql.of(
+                        "SELECT d.name, o.id, o.name, d.state <> 'VALIDATED' FROM brand_domain d JOIN organisation o ON o.id = d.organisation_id WHERE d.validated_name IS NOT NULL")
+                .list(
+                        session,
+                        row -> new ServedDomains.ServedDomain(
+                                row.getString(1),
+                                platform.withHost(row.getString(1)),
+                                new OrganisationId(row.getString(2)),
+                                row.getString(3),
+                                row.getBoolean(4)))
+                .stream()
+                .collect(Collectors.toUnmodifiableMap(ServedDomains.ServedDomain::name, domain -> domain));
+    }
+
+    void insert(String brand, String name, String value) {
+        Sql.of(
+                        "INSERT INTO brand_domain (organisation_id, name, token, state) VALUES (?, ?, ?, 'ADDED')",
+                        brand,
+                        name,
+                        value)
+                .execute(session);
+    }
+
+    boolean isValidated(String name) {
+        return Sql.of("SELECT COUNT(*) FROM brand_domain WHERE validated_name = ?", name)
+                        .number(session)
+                > 0;
+    }
+
+    void markReached(String name) {
+        Sql.of("UPDATE brand_domain SET state = 'REACHED' WHERE validated_name = ? AND state = 'VALIDATED'", name)
+                .execute(session);
+    }
+}

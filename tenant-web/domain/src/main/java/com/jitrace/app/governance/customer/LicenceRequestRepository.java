@@ -1,0 +1,74 @@
+package com.jitrace.app.governance.customer;
+
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code licence_request} in the open database. */
+@Dependent
+class LicenceRequestRepository {
+    private static final String QUERY = """
+        SELECT o.id, o.name, r.plan_id, r.codes, r.days, r.asked_by, r.asked_at,
+          EXISTS (SELECT 1 FROM proposal p WHERE p.kind = 'LICENCE' AND p.created_at >= r.asked_at AND INSTR(p.content, o.id) > 0
+            AND (p.state IN ('READY', 'SENT') OR p.state = 'OPEN' AND p.expires_at >= ?))
+        FROM licence_request r JOIN organisation o ON o.id = r.organisation_id WHERE o.ended = 0 AND ? ORDER BY r.asked_at, o.name""";
+
+    private final Session session;
+
+    @Inject
+    LicenceRequestRepository(Session session) {
+        this.session = session;
+    }
+
+    List<OpenLicenceRequest> all(long now) {
+        return where(now, Sql.of("TRUE"));
+    }
+
+    Optional<OpenLicenceRequest> ofBrand(OrganisationId brand, long now) {
+        return where(now, Sql.of("o.id = ?", brand.value())).stream().findFirst();
+    }
+
+    /** Opens a request for this plan; false if the brand has one. */
+    boolean open(OrganisationId brand, LicencePlan plan, SignedIn by, long now) {
+        Sql.of("SELECT id FROM organisation WHERE id = ? FOR UPDATE", brand.value())
+                .texts(session);
+        if (Sql.of("SELECT COUNT(*) FROM licence_request WHERE organisation_id = ?", brand.value())
+                        .number(session)
+                > 0) {
+            return false;
+        }
+        Sql.of(
+                        "INSERT INTO licence_request (organisation_id, plan_id, codes, days, asked_by, asked_at) VALUES (?)",
+                        List.of(brand.value(), plan.id(), plan.codes(), plan.days(), by.displayName(), now))
+                .execute(session);
+        return true;
+    }
+
+    void close(OpenLicenceRequest request) {
+        Sql.of(
+                        "DELETE FROM licence_request WHERE organisation_id = ? AND asked_at = ?",
+                        request.brand(),
+                        request.askedAt())
+                .execute(session);
+    }
+
+    private List<OpenLicenceRequest> where(long now, Sql condition) {
+        return Sql.of(QUERY, now, condition)
+                .list(
+                        session,
+                        row -> new OpenLicenceRequest(
+                                row.getString(1),
+                                row.getString(2),
+                                row.getString(3),
+                                row.getLong(4),
+                                row.getInt(5),
+                                row.getString(6),
+                                row.getLong(7),
+                                row.getBoolean(8)));
+    }
+}

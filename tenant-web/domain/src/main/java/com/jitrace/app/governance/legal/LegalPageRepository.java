@@ -1,0 +1,40 @@
+package com.jitrace.app.governance.legal;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.Language;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code legal_page} in the open database. */
+@Dependent
+class LegalPageRepository {
+
+    private final Session session;
+
+    @Inject
+    LegalPageRepository(Session session) {
+        this.session = session;
+    }
+
+    List<LegalText> all() {
+        return Sql.of("SELECT kind, language, content, changed_at FROM legal_page ORDER BY kind, language")
+                .list(
+                        session,
+                        row -> new LegalText(
+                                LegalKind.valueOf(row.getString(1)),
+                                Language.named(row.getString(2)).orElseThrow(),
+                                row.getString(3),
+                                row.getLong(4)));
+    }
+
+    void storeOrDelete(String content, LegalKind kind, Language language, long now) {
+        Sql change = content.isEmpty()
+                ? Sql.of("DELETE FROM legal_page WHERE kind = ? AND language = ?", kind.name(), language.tag())
+                : Sql.of(
+                        "REPLACE INTO legal_page (kind, language, content, changed_at) VALUES (?)",
+                        List.of(kind.name(), language.tag(), content, now));
+        change.execute(session);
+    }
+}

@@ -1,0 +1,46 @@
+package com.jitrace.app.governance.ownkey;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.outbox.HeldDecisions;
+import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** What this package reads from the tables of others. */
+@Dependent
+class OwnKeyQueries {
+
+    private final Session session;
+
+    @Inject
+    OwnKeyQueries(Session session) {
+        this.session = session;
+    }
+
+    Map<String, String> names(HeldDecisions.HeldDecision decision) {
+        List<String> ids =
+                decision.statements().stream().flatMap(OwnKeyQueries::namedIds).toList();
+        return Sql.of(
+                        "SELECT id, name FROM product WHERE id IN (?) UNION SELECT party_id, name FROM partner WHERE party_id IN (?)",
+                        ids,
+                        ids)
+                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private static Stream<String> namedIds(Statement statement) {
+        return switch (statement) {
+            case Issue issue -> Stream.of(issue.product());
+            case Authorise grant -> Stream.concat(Stream.of(grant.to()), grant.products().stream());
+            default -> Stream.empty();
+        };
+    }
+}

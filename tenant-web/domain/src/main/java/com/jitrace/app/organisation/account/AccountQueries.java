@@ -1,0 +1,73 @@
+package com.jitrace.app.organisation.account;
+
+import com.jitrace.app.organisation.persistence.RowLocks;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** What this package reads from the tables of others. */
+@Dependent
+class AccountQueries {
+
+    private final Session session;
+    private final AccountRepository accountRepository;
+
+    @Inject
+    AccountQueries(Session session, AccountRepository accountRepository) {
+        this.session = session;
+        this.accountRepository = accountRepository;
+    }
+
+    SignedIn describe(Account account) {
+        return account.signedIn(
+                session.find(Organisation.class, account.organisationId()).name());
+    }
+
+    Organisation.Kind kindOf(SignedIn who) {
+        return session.find(Organisation.class, who.organisationId()).kind();
+    }
+
+    void deleteProviderGrants(List<String> federated) {
+        Sql.of("DELETE FROM provider_grant WHERE account_id IN (?)", federated).execute(session);
+    }
+
+    void endLinksOfKey(String accountId, String keyLine, long now) {
+        accountRepository.endLinks(Sql.of("created_by = ? AND key_line = ?", accountId, keyLine), now);
+    }
+
+    void deleteSupportGrantsOfKey(String accountId, String keyLine) {
+        Sql.of("DELETE FROM support_grant WHERE account_id = ? AND key_line = ?", accountId, keyLine)
+                .execute(session);
+    }
+
+    void endLinksMadeBy(List<String> ids, long now) {
+        accountRepository.endLinks(Sql.of("created_by IN (?)", ids), now);
+    }
+
+    void deleteRowsOf(String table, OrganisationId organisation) {
+        Sql.of("DELETE FROM " + table + " WHERE organisation_id = ?", organisation.value())
+                .execute(session);
+    }
+
+    void markEnded(OrganisationId organisation) {
+        Sql.of("UPDATE organisation SET ended = 1 WHERE id = ?", organisation.value())
+                .execute(session);
+    }
+
+    Optional<Organisation> lockOrganisation(String id) {
+        return RowLocks.lock(session, Organisation.class, id);
+    }
+
+    Optional<Organisation> findOrganisation(String id) {
+        return Optional.ofNullable(session.find(Organisation.class, id));
+    }
+
+    void deleteFactors(String accountId) {
+        Sql.of("DELETE FROM factor WHERE account_id = ?", accountId).execute(session);
+    }
+}

@@ -1,0 +1,125 @@
+package com.jitrace.app.organisation.account;
+
+import com.jitrace.app.organisation.persistence.RowLocks;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the tables {@code account_reset} and {@code account} in the open database. */
+@Dependent
+class AccountRepository {
+
+    private final Session session;
+    private final AccountQueries accountQueries;
+
+    @Inject
+    AccountRepository(Session session, AccountQueries accountQueries) {
+        this.session = session;
+        this.accountQueries = accountQueries;
+    }
+
+    void endLinks(Sql which, long now) {
+        for (String table : List.of("invitation", "password_link")) {
+            Sql.of("UPDATE " + table + " SET used_at = ? WHERE (?) AND used_at = 0", now, which)
+                    .execute(session);
+        }
+    }
+
+    Optional<Account> findByLogin(String login) {
+        return session.createQuery("from Account a where a.login = :login", Account.class)
+                .setParameter("login", login)
+                .uniqueResultOptional();
+    }
+
+    HelpingWithPasswords.PendingLink describe(PasswordLink link) {
+        Account account = session.find(Account.class, link.accountId());
+        return new HelpingWithPasswords.PendingLink(
+                account.organisationId(),
+                accountQueries.describe(account).organisationName(),
+                account.login(),
+                session.find(Account.class, link.createdBy()).displayName());
+    }
+
+    /** Enabled administrators, of one organisation or of all except the operators' own. */
+    List<Account> leaders(Optional<OrganisationId> organisation) {
+        return session
+                .createQuery(
+                        "select a from Account a join Organisation o on o.id = a.organisationId where a.disabledAt = 0"
+                                + " and o.kind <> :operators and o.id like :organisation",
+                        Account.class)
+                .setParameter("operators", Organisation.Kind.OPERATOR)
+                .setParameter(
+                        "organisation", organisation.map(OrganisationId::value).orElse("%"))
+                .list()
+                .stream()
+                .filter(Account::leads)
+                .toList();
+    }
+
+    /** The name of the person who made it; "" for the installation. */
+    String maker(Invitation invitation) {
+        return Optional.ofNullable(session.find(Account.class, invitation.createdBy()))
+                .map(Account::displayName)
+                .orElse("");
+    }
+
+    /** The maker, with the name of the maker's organisation if that is another one. */
+    String inviter(Invitation invitation) {
+        return maker(invitation)
+                + Optional.ofNullable(session.find(Account.class, invitation.createdBy()))
+                        .map(Account::organisationId)
+                        .filter(id -> !id.equals(invitation.organisation().value()))
+                        .map(id -> ", " + session.find(Organisation.class, id).name())
+                        .orElse("");
+    }
+
+    /** Each reset has its own row, so that a second one does not hide the first. */
+    void noteReset(Account account, String helper, long now) {
+        Sql.of(
+                        "INSERT INTO account_reset (account_id, sponsor_id, sponsored_at) VALUES (?, ?, ?)",
+                        account.id(),
+                        helper,
+                        now)
+                .execute(session);
+    }
+
+    List<Account> ofOrganisation(OrganisationId organisation) {
+        return session.createQuery("from Account a where a.organisationId = :own order by a.login", Account.class)
+                .setParameter("own", organisation.value())
+                .list();
+    }
+
+    void insert(Account account) {
+        session.persist(account);
+    }
+
+    Optional<Account> find(String id) {
+        return Optional.ofNullable(session.find(Account.class, id));
+    }
+
+    List<String> federatedThrough(String accountId) {
+        return Sql.of(
+                        "SELECT a.id FROM identity_provider p JOIN account a ON a.organisation_id = p.organisation_id WHERE p.set_by = ? AND a.subject_hash IS NOT NULL",
+                        accountId)
+                .texts(session);
+    }
+
+    void endLinksOf(String accountId, List<String> federated, long now) {
+        endLinks(Sql.of("created_by = ? OR created_by IN (?)", accountId, federated), now);
+    }
+
+    Optional<Account> lock(String id) {
+        return RowLocks.lock(session, Account.class, id);
+    }
+
+    Optional<Account> findBySubject(String hash) {
+        return session.createQuery("from Account a where a.subjectHash = :hash", Account.class)
+                .setParameter("hash", hash)
+                .uniqueResultOptional();
+    }
+}

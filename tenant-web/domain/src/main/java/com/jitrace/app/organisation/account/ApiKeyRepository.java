@@ -1,0 +1,71 @@
+package com.jitrace.app.organisation.account;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code api_key} in the open database. */
+@Dependent
+class ApiKeyRepository {
+
+    private final Session session;
+
+    @Inject
+    ApiKeyRepository(Session session) {
+        this.session = session;
+    }
+
+    void revokeAll(String accountId, long now) {
+        session.createQuery("from ApiKey k where k.accountId = :account and k.revokedAt = 0", ApiKey.class)
+                .setParameter("account", accountId)
+                .list()
+                .forEach(key -> key.revoke(now));
+    }
+
+    Optional<KeyHolders.Found> findWithHolder(String hash) {
+        return session.createQuery(
+                        "select k, a, o.name from ApiKey k join Account a on a.id = k.accountId join Organisation o on o.id = a.organisationId where k.hash = :hash",
+                        KeyHolders.Found.class)
+                .setParameter("hash", hash)
+                .uniqueResultOptional();
+    }
+
+    Optional<ApiKey> lockAmong(List<ApiKey> among, String id) {
+        session.clear(); // the row is read again under the lock
+        return among.stream()
+                .filter(key -> key.id().equals(id))
+                .findFirst()
+                .map(key -> session.find(ApiKey.class, key.hash(), LockModeType.PESSIMISTIC_WRITE));
+    }
+
+    List<ApiKey> ofAccounts(List<String> owners) {
+        return session.createQuery(
+                        "from ApiKey k where k.accountId in (:owners) order by k.createdAt desc", ApiKey.class)
+                .setParameterList("owners", owners)
+                .list();
+    }
+
+    void deleteUnrevoked(String accountId) {
+        Sql.of("DELETE FROM api_key WHERE account_id = ? AND revoked_at = 0", accountId)
+                .execute(session);
+    }
+
+    void insert(ApiKey apiKey) {
+        session.persist(apiKey);
+    }
+
+    Optional<ApiKey> find(String id) {
+        return Optional.ofNullable(session.find(ApiKey.class, id));
+    }
+
+    int noteUse(long now, String hash) {
+        return session.createMutationQuery("update ApiKey k set k.usedAt = :now where k.hash = :hash")
+                .setParameter("now", now)
+                .setParameter("hash", hash)
+                .executeUpdate();
+    }
+}

@@ -1,0 +1,63 @@
+package com.jitrace.app.organisation.factor;
+
+import com.jitrace.app.organisation.persistence.RowLocks;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code factor} in the open database. */
+@Dependent
+class FactorRepository {
+
+    private final Session session;
+
+    @Inject
+    FactorRepository(Session session) {
+        this.session = session;
+    }
+
+    /** Locks them, so that a code that is sent twice at once counts once. */
+    List<Factor> ofAccount(String accountId) {
+        return session.createQuery("from Factor f where f.accountId = :account order by f.kind, f.label", Factor.class)
+                .setParameter("account", accountId)
+                .setLockMode(LockModeType.PESSIMISTIC_WRITE)
+                .list();
+    }
+
+    void confirmSession(long now, String sessionHash) {
+        Sql.of("UPDATE kept_session SET confirmed_at = ? WHERE secret_hash = ?", now, sessionHash)
+                .execute(session);
+    }
+
+    void delete(Factor factor) {
+        session.remove(factor);
+    }
+
+    Optional<Factor> find(String id) {
+        return Optional.ofNullable(session.find(Factor.class, id));
+    }
+
+    void insert(Factor factor) {
+        session.persist(factor);
+    }
+
+    Optional<Factor> lock(String id) {
+        return RowLocks.lock(session, Factor.class, id);
+    }
+
+    List<String> protectedAccounts(String own) {
+        return Sql.of(
+                        "SELECT DISTINCT a.id FROM account a JOIN factor f ON f.account_id = a.id WHERE a.organisation_id = ?",
+                        own)
+                .texts(session);
+    }
+
+    void setRequired(boolean required, String organisationId) {
+        Sql.of("UPDATE organisation SET requires_factor = ? WHERE id = ?", required ? 1 : 0, organisationId)
+                .execute(session);
+    }
+}

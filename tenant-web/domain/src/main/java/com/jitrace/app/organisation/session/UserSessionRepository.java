@@ -1,0 +1,46 @@
+package com.jitrace.app.organisation.session;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code kept_session} in the open database. */
+@Dependent
+public class UserSessionRepository {
+
+    private final Session session;
+
+    @Inject
+    UserSessionRepository(Session session) {
+        this.session = session;
+    }
+
+    public boolean isConfirmedSince(String sessionHash, long since) {
+        return Sql.of(
+                                "SELECT COUNT(*) FROM kept_session WHERE secret_hash = ? AND GREATEST(signed_in_at, confirmed_at) >= ?",
+                                sessionHash,
+                                since)
+                        .number(session)
+                > 0;
+    }
+
+    void deleteUnseenSince(long since) {
+        session.createMutationQuery("delete from KeptSession s where s.seenAt < :oldest")
+                .setParameter("oldest", since)
+                .executeUpdate();
+    }
+
+    void insert(KeptSession keptSession) {
+        session.persist(keptSession);
+    }
+
+    Optional<KeptSession> findSession(String id) {
+        return Optional.ofNullable(session.find(KeptSession.class, id));
+    }
+
+    void delete(KeptSession kept) {
+        session.remove(kept);
+    }
+}

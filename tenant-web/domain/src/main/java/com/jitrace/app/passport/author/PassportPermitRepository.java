@@ -1,0 +1,53 @@
+package com.jitrace.app.passport.author;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code passport_permit} in the open database. */
+@Dependent
+public class PassportPermitRepository {
+
+    private final Session session;
+
+    @Inject
+    PassportPermitRepository(Session session) {
+        this.session = session;
+    }
+
+    List<PassportPermit> where(Sql condition) {
+        return Sql.of("SELECT party, pack, field_ids, models_and_lots FROM passport_permit WHERE ?", condition)
+                .list(
+                        session,
+                        row -> new PassportPermit(
+                                row.getString(1),
+                                row.getString(2),
+                                List.of(row.getString(3).split(" ", -1)),
+                                row.getBoolean(4)));
+    }
+
+    public void delete(Sql condition) {
+        Sql.of("DELETE FROM passport_permit WHERE ?", condition).execute(session);
+    }
+
+    void deleteOfParty(String party) {
+        delete(Sql.of("party = ?", party));
+    }
+
+    List<PassportPermit> ofParty(String partyId) {
+        return where(Sql.of("party = ?", partyId));
+    }
+
+    List<PassportPermit> all() {
+        return where(Sql.of("TRUE"));
+    }
+
+    void insert(PassportPermit permit, List<String> fields) {
+        Sql.of(
+                        "INSERT INTO passport_permit (party, pack, field_ids, models_and_lots) VALUES (?)",
+                        List.of(permit.party(), permit.pack(), String.join(" ", fields), permit.modelsAndLots()))
+                .execute(session);
+    }
+}

@@ -1,0 +1,73 @@
+package com.jitrace.app.passport.reading;
+
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.passport.subject.Granularity;
+import com.jitrace.app.passport.subject.PassportSubject;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.hibernate.Session;
+
+/** What this package reads from the tables of others. */
+@Dependent
+class PassportListQueries {
+
+    private final Session session;
+
+    @Inject
+    PassportListQueries(Session session) {
+        this.session = session;
+    }
+
+    Map<String, String> attributes(PassportSubject subject) {
+        return session.find(Product.class, subject.productId()).sheet().attributes();
+    }
+
+    List<ListingPassports.PassportRow> list(String text, int rowsMax, int rowsMax2, int offset) {
+        return rows(Sql.of(
+                "? ORDER BY v.written_at DESC, v.subject DESC LIMIT ? OFFSET ?",
+                source(text),
+                Math.min(rowsMax, rowsMax2),
+                offset));
+    }
+
+    ListRows<ListingPassports.PassportRow> page(ListQuery query) {
+        SqlList list = new SqlList("v.subject", source(query.text()), "v.written_at DESC, v.subject DESC")
+                .sortable("product", "p.name")
+                .sortable("newest", "v.written_at");
+        return list.read(session, query, rest -> rows(rest));
+    }
+
+    private List<ListingPassports.PassportRow> rows(Sql source) {
+        Sql query = Sql.of(
+                "SELECT v.subject, p.name, p.gtin, v.granularity, v.header, (SELECT IF(o.state IN ('FINAL', 'REFUSED'), o.state, 'PENDING') FROM outbox o WHERE o.id = v.outbox_id), v.written_by FROM ?",
+                source);
+        return query.list(session, row -> {
+            CanonicalJson header = CanonicalJson.parse(row.getString(5).getBytes(StandardCharsets.UTF_8));
+            return new ListingPassports.PassportRow(
+                    row.getString(1),
+                    row.getString(2),
+                    row.getString(3),
+                    Granularity.valueOf(row.getString(4)),
+                    header.text("of"),
+                    header.whole("at"),
+                    row.getString(6),
+                    header.text("status").equals("archived"),
+                    row.getString(7));
+        });
+    }
+
+    private static Sql source(String text) {
+        return Sql.of(
+                "passport_version v JOIN product p ON p.id = v.product_id WHERE (p.name LIKE ? OR p.gtin LIKE ?) AND NOT EXISTS (SELECT 1 FROM passport_version n WHERE n.subject = v.subject AND n.written_at > v.written_at)",
+                Sql.containing(text),
+                Sql.containing(Sql.ascii(text)));
+    }
+}

@@ -1,0 +1,117 @@
+package com.jitrace.app.restore;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the tables {@code last_restore}, {@code lost_record}, {@code pending_restore} and {@code restore_review} in the open database. */
+@Dependent
+class RestoreRepository {
+
+    private final Session session;
+
+    @Inject
+    RestoreRepository(Session session) {
+        this.session = session;
+    }
+
+    /** A revocation counts as repeated once its authorisation is revoked, whoever did it. */
+    List<LostRecord> lostSince(long restoredAt, int rowsMax) {
+        return Sql.of("""
+    SELECT l.type, l.entries, l.subject, l.recorded_at,
+      CASE WHEN l.kept THEN 'KEPT' WHEN o.state = 'FINAL' OR a.revoked_at > 0 THEN 'REPEATED' WHEN o.state = 'REFUSED' THEN 'REFUSED'
+        WHEN o.id IS NULL THEN 'MISSING' ELSE 'PENDING' END
+    FROM lost_record l LEFT JOIN outbox o ON o.id = l.outbox_id LEFT JOIN rm_authorisation a ON a.id = l.authorisation
+    WHERE l.restored_at >= ? ORDER BY o.state = 'REFUSED' DESC, l.kept, l.id LIMIT ?""", restoredAt, rowsMax)
+                .list(
+                        session,
+                        row -> new LostRecord(
+                                row.getString(1),
+                                row.getLong(2),
+                                row.getString(3),
+                                row.getLong(4),
+                                LostRecord.State.valueOf(row.getString(5))));
+    }
+
+    /** False when another web node has finished it; otherwise none can until the transaction ends. */
+    boolean lockPending() {
+        return !Sql.of("SELECT id FROM pending_restore ORDER BY id LIMIT 1 FOR UPDATE")
+                .texts(session)
+                .isEmpty();
+    }
+
+    void finishPending(PendingRestore restore) {
+        Sql.of("DELETE FROM pending_restore").execute(session);
+        Sql.of("REPLACE INTO last_restore (id, restored_at) VALUES (1, ?)", restore.restoredAt())
+                .execute(session);
+    }
+
+    List<Long> numbers(String kind) {
+        return values(kind).stream().map(Long::valueOf).toList();
+    }
+
+    List<String> values(String kind) {
+        return Sql.of("SELECT content FROM pending_restore WHERE kind = ? ORDER BY id", kind)
+                .texts(session);
+    }
+
+    List<ReadingRestores.Restore> currentRestores() {
+        return Sql.of(
+                        "SELECT restored_at, backup_at, compared, reviewed_at, adopted FROM restore_review WHERE reviewed_at = 0 OR restored_at = (SELECT MAX(restored_at) FROM restore_review) ORDER BY restored_at DESC")
+                .list(
+                        session,
+                        row -> new ReadingRestores.Restore(
+                                row.getLong(1),
+                                row.getLong(2),
+                                row.getBoolean(3),
+                                row.getBoolean(5),
+                                row.getLong(4) > 0));
+    }
+
+    long countRestoresSince(long since) {
+        return Sql.of("SELECT COUNT(*) FROM last_restore WHERE restored_at > ?", since)
+                .number(session);
+    }
+
+    boolean lockReview(long restoredAt) {
+        return Sql.of("SELECT COUNT(*) FROM restore_review WHERE restored_at = ? FOR UPDATE", restoredAt)
+                        .number(session)
+                > 0;
+    }
+
+    void insertReview(PendingRestore restore) {
+        Sql.of(
+                        "INSERT INTO restore_review (restored_at, backup_at, compared, adopted) VALUES (?, ?, ?, ?)",
+                        restore.restoredAt(),
+                        restore.backupAt(),
+                        restore.compared(),
+                        restore.adopted().isPresent())
+                .execute(session);
+    }
+
+    boolean lockOpenReviews() {
+        return Sql.of("SELECT COUNT(*) FROM restore_review WHERE reviewed_at = 0 FOR UPDATE")
+                        .number(session)
+                > 0;
+    }
+
+    void closeReviews(long now) {
+        Sql.of("UPDATE restore_review SET reviewed_at = ? WHERE reviewed_at = 0", now)
+                .execute(session);
+    }
+
+    List<Long> openReviews() {
+        return Sql.of("SELECT restored_at FROM restore_review WHERE reviewed_at = 0")
+                .list(session, row -> row.getLong(1));
+    }
+
+    void insertLostRecords(List<List<Object>> rows) {
+        Sql.insert(
+                session,
+                "INSERT INTO lost_record (restored_at, recorded_at, type, entries, subject, authorisation, outbox_id, kept)",
+                rows,
+                "");
+    }
+}

@@ -1,0 +1,43 @@
+package com.jitrace.app.supply.gate;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import jakarta.persistence.LockModeType;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code receiving_gate} in the open database. */
+@Dependent
+public class ReceivingGateRepository {
+
+    private final Session session;
+
+    @Inject
+    ReceivingGateRepository(Session session) {
+        this.session = session;
+    }
+
+    /** Locks all gates until this transaction ends, so that no two decide about one part at once. It must come before the first plain read. */
+    public void lockAll() {
+        session.createQuery("from ReceivingGate g order by g.id", ReceivingGate.class)
+                .setLockMode(LockModeType.PESSIMISTIC_WRITE)
+                .list();
+    }
+
+    public void insert(ReceivingGate receivingGate) {
+        session.persist(receivingGate);
+    }
+
+    public List<ReceivingGate> open(int rowsMax) {
+        return session.createQuery(
+                        "from ReceivingGate g where g.closedAt = 0 order by g.name, g.id", ReceivingGate.class)
+                .setMaxResults(rowsMax)
+                .list();
+    }
+
+    public Optional<ReceivingGate> find(String id) {
+        return Optional.ofNullable(session.find(ReceivingGate.class, Sql.ascii(id)));
+    }
+}

@@ -1,0 +1,74 @@
+package com.jitrace.app.supply.part;
+
+import com.jitrace.app.organisation.persistence.RowLocks;
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code part_draw} in the open database. */
+@Dependent
+public class PartDrawRepository {
+
+    private final Session session;
+
+    @Inject
+    PartDrawRepository(Session session) {
+        this.session = session;
+    }
+
+    public List<Draw> draws(Allotment allotment) {
+        return session.createQuery("from Draw d where d.allotmentId = :allotment order by d.drawnAt desc", Draw.class)
+                .setParameter("allotment", allotment.id())
+                .list();
+    }
+
+    /** Counts a batch that the manufacturer has issued for the supplier; under {@link #lock}. */
+    public void addDraw(Allotment allotment, String ref, int count, String account, long now) {
+        session.persist(new Draw(ref, allotment.id(), count, account, now));
+    }
+
+    /** A query for the supplier that has drawn the batch in this column. */
+    public static Sql drawerOf(Sql ref) {
+        return Sql.of(
+                "SELECT a.party_id FROM part_draw d JOIN part_allotment a ON a.id = d.allotment_id WHERE d.ref = ?",
+                ref);
+    }
+
+    public boolean hasStandIns() {
+        return Sql.of("SELECT EXISTS (SELECT 1 FROM part_draw WHERE source <> '')")
+                        .number(session)
+                == 1;
+    }
+
+    /** Whether the batch stands in for goods whose approval was taken back. */
+    public boolean isFromWithdrawnSource(String ref) {
+        return Sql.of(
+                                "SELECT COUNT(*) FROM part_draw d JOIN part_allotment a ON a.id = d.allotment_id WHERE d.ref = ? AND d.source <> '' AND LOCATE(d.source, a.sources) = 0",
+                                ref)
+                        .number(session)
+                > 0;
+    }
+
+    List<String> drawerOf(String subject) {
+        return drawerOf(Sql.of("?", subject)).texts(session);
+    }
+
+    void insert(Draw draw) {
+        session.persist(draw);
+    }
+
+    Optional<Draw> lock(String id) {
+        return RowLocks.lock(session, Draw.class, id);
+    }
+
+    Optional<Draw> find(String id) {
+        return Optional.ofNullable(session.find(Draw.class, id));
+    }
+
+    void flush() {
+        session.flush();
+    }
+}

@@ -1,0 +1,48 @@
+package com.jitrace.app.supply.purchasing;
+
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.part.Customers;
+import com.jitrace.app.supply.receiving.WaitingPartQueries;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** What this package reads from the tables of others. */
+@Dependent
+class PurchasingQueries {
+
+    private final Session session;
+
+    @Inject
+    PurchasingQueries(Session session) {
+        this.session = session;
+    }
+
+    List<TakingPartsBack.Parcel> returnedParcels(Customers.Customer customer) {
+        return Sql.of(
+                        "SELECT s.id, d.name, s.seen, g.pieces, s.words FROM (SELECT p.scan_id, MIN(p.product_id) AS product, COUNT(*) AS pieces FROM ? GROUP BY p.scan_id) g"
+                                + " JOIN receiving_scan s ON s.id = g.scan_id JOIN product d ON d.id = g.product ORDER BY s.decided_at",
+                        returned(customer))
+                .list(
+                        session,
+                        row -> new TakingPartsBack.Parcel(
+                                row.getString(1),
+                                customer.name(),
+                                row.getString(2),
+                                row.getString(3),
+                                row.getInt(4),
+                                row.getString(5)));
+    }
+
+    List<Selection.Range> returnedItems(Customers.Customer customer, String parcel) {
+        return Sql.of("SELECT p.ref, p.item_index FROM ? AND p.scan_id = ?", returned(customer), Sql.ascii(parcel))
+                .list(session, row -> new Selection.Range(row.getString(1), row.getInt(2), row.getInt(2)));
+    }
+
+    private static Sql returned(Customers.Customer customer) {
+        return Sql.of(
+                "? WHERE p.state = 'RETURNED' AND r.addressee = ?", WaitingPartQueries.WITH_RUNS, customer.party());
+    }
+}

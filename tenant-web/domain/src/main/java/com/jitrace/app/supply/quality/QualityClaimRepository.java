@@ -1,0 +1,139 @@
+package com.jitrace.app.supply.quality;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.part.Customers;
+import com.jitrace.app.supply.trace.Origin;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code quality_claim} in the open database. */
+@Dependent
+class QualityClaimRepository {
+    private static final int ROWS_MAX = 500;
+
+    private static final String ROWS = """
+        SELECT c.*, ? AS partner, n.words, n.remedy, n.severity, n.state = 'CLOSED' AS settled,
+               COALESCE((SELECT p.name FROM rm_batch b JOIN product p ON p.id = b.product_id WHERE b.ref = LEFT(c.items, 5)), '') AS part
+        FROM quality_claim c JOIN quality_notice n ON n.id = c.notice_id JOIN partner s ON s.party_id = c.party_id
+        WHERE ? ORDER BY c.sent_at DESC, c.id LIMIT ?""";
+
+    private final Session session;
+
+    @Inject
+    QualityClaimRepository(Session session) {
+        this.session = session;
+    }
+
+    List<Claim> list(Sql partnerName, Sql wanted) {
+        return Sql.of(ROWS, partnerName, wanted, ROWS_MAX).list(session, row -> {
+            Claim.State last = Claim.State.valueOf(row.getString("state"));
+            return new Claim(
+                    row.getString("id"),
+                    row.getString("partner"),
+                    row.getString("part"),
+                    row.getString("items"),
+                    new FaultDescription(
+                            row.getString("words"),
+                            row.getString("remedy"),
+                            Severity.valueOf(row.getString("severity"))),
+                    LocalDate.ofEpochDay(row.getInt("due_day")),
+                    row.getBoolean("settled") ? Claim.State.SETTLED : last,
+                    new Claim.Reply(
+                            last,
+                            row.getString("answer"),
+                            row.getString("answered_by_name"),
+                            row.getLong("changed_at")));
+        });
+    }
+
+    List<Claim> ofSupplier(String name, String party) {
+        return list(Sql.of("?", name), Sql.of("c.party_id = ?", party));
+    }
+
+    void markRead(long now, Customers.Customer customer, String id) {
+        Sql.of(
+                        "UPDATE quality_claim c SET state = 'READ', changed_at = ? WHERE ? AND state = 'SENT'",
+                        now,
+                        own(customer, id))
+                .execute(session);
+    }
+
+    List<Claim> find(Customers.Customer customer, String id) {
+        return list(Sql.of("?", customer.name()), own(customer, id));
+    }
+
+    List<Map.Entry<String, String>> lockAnswerable(Customers.Customer customer, String id) {
+        return Sql.of(
+                        "SELECT c.sent_by, n.id FROM quality_claim c JOIN quality_notice n ON n.id = c.notice_id"
+                                + " WHERE ? AND c.state IN ('SENT', 'READ') AND n.state <> 'CLOSED' FOR UPDATE",
+                        own(customer, id))
+                .list(session, row -> Map.entry(row.getString(1), row.getString(2)));
+    }
+
+    void setAnswer(
+            boolean accepted, String strip, String displayName, long now, Customers.Customer customer, String id) {
+        Sql.of(
+                        "UPDATE quality_claim c SET state = ?, answer = ?, answered_by_name = ?, changed_at = ? WHERE ?",
+                        (accepted ? Claim.State.ACCEPTED : Claim.State.DECLINED).name(),
+                        strip,
+                        displayName,
+                        now,
+                        own(customer, id))
+                .execute(session);
+    }
+
+    List<String> unclaimedMakers(List<Origin.Stretch> items, String qualityNoticeId) {
+        return Sql.of(
+                        "SELECT DISTINCT author FROM rm_event WHERE ref IN (?) AND act = 'commission' AND author IN (SELECT party_id FROM partner)"
+                                + " AND author NOT IN (SELECT party_id FROM quality_claim WHERE notice_id = ?)",
+                        items.stream().map(Origin.Stretch::ref).toList(),
+                        qualityNoticeId)
+                .texts(session);
+    }
+
+    void insert(
+            String id,
+            String qualityNoticeId,
+            String party,
+            List<Origin.Stretch> share,
+            LocalDate due,
+            String accountId,
+            long now) {
+        Sql.of(
+                        "INSERT INTO quality_claim (id, notice_id, party_id, items, state, due_day, sent_by, sent_at, changed_at) VALUES (?)",
+                        List.of(
+                                id,
+                                qualityNoticeId,
+                                party,
+                                share.stream().map(Origin.Stretch::name).collect(Collectors.joining(", ")),
+                                Claim.State.SENT.name(),
+                                due.toEpochDay(),
+                                accountId,
+                                now,
+                                now))
+                .execute(session);
+    }
+
+    List<Claim> ofNotice(String notice) {
+        return list(Sql.of("s.name"), Sql.of("c.notice_id = ?", Sql.ascii(notice)));
+    }
+
+    List<Map.Entry<String, SendingClaims.Standing>> standings() {
+        return Sql.of(
+                        "SELECT c.notice_id, s.name, c.state FROM quality_claim c JOIN partner s ON s.party_id = c.party_id ORDER BY s.name")
+                .list(
+                        session,
+                        row -> Map.entry(
+                                row.getString(1),
+                                new SendingClaims.Standing(row.getString(2), Claim.State.valueOf(row.getString(3)))));
+    }
+
+    private static Sql own(Customers.Customer customer, String id) {
+        return Sql.of("c.id = ? AND c.party_id = ?", Sql.ascii(id), customer.party());
+    }
+}

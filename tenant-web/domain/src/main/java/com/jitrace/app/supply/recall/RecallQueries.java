@@ -1,0 +1,121 @@
+package com.jitrace.app.supply.recall;
+
+import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.CertifiedLot;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Limits;
+import com.jitrace.chain.entry.Scope;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.Session;
+
+/** What this package reads from the tables of others. */
+@Dependent
+public class RecallQueries {
+
+    private final Session session;
+    private final ProductRepository productRepository;
+    private final BatchQueries batchQueries;
+    private final UnitRepository unitRepository;
+
+    @Inject
+    RecallQueries(
+            Session session,
+            ProductRepository productRepository,
+            BatchQueries batchQueries,
+            UnitRepository unitRepository) {
+        this.session = session;
+        this.productRepository = productRepository;
+        this.batchQueries = batchQueries;
+        this.unitRepository = unitRepository;
+    }
+
+    /** Oldest first. One with more ranges than an entry can name is divided. */
+    List<OwnRecall> ownRecalls() {
+        Map<Long, List<RecallFlag>> byId = new TreeMap<>();
+        Map<Long, Integer> inForce = new HashMap<>();
+        Map<List<Object>, Long> continued = new HashMap<>();
+        for (RecallFlag flag : session.createQuery(
+                        "from RecallFlag r order by r.id.leafIndex, r.id.part", RecallFlag.class)
+                .list()) {
+            long id = Optional.ofNullable(
+                            continued.get(List.<Object>of(flag.leafIndex(), flag.blockTime(), flag.doc())))
+                    .filter(first -> inForce.getOrDefault(first, 0) < Limits.ENTRY_RANGES_MAX)
+                    .orElse(flag.leafIndex());
+            byId.computeIfAbsent(id, first -> new ArrayList<>()).add(flag);
+            if (flag.lifted()) {
+                continued.put(List.of(flag.liftedLeaf(), flag.blockTime(), flag.doc()), id);
+            } else {
+                inForce.merge(id, 1, Integer::sum);
+            }
+        }
+        return byId.entrySet().stream()
+                .filter(one -> batchQueries.isOwn(one.getValue().getFirst()))
+                .map(one -> new OwnRecall(one.getKey(), one.getValue()))
+                .toList();
+    }
+
+    /** In a transaction on the brand's database. */
+    public List<RecallCoverage> coverages(ReadModelQueries readModelQueries, Predicate<RecallFlag> wanted) {
+        return readModelQueries.recallsInForce().stream()
+                .filter(wanted)
+                .collect(Collectors.groupingBy(RecallFlag::leafIndex))
+                .values()
+                .stream()
+                .map(flags -> coverageOf(readModelQueries, flags))
+                .toList();
+    }
+
+    /** Empty unless the recall with this id is in force. */
+    public Optional<RecallCoverage> coverageOf(ReadModelQueries readModelQueries, long id) {
+        return ownRecalls().stream()
+                .filter(recall -> recall.id() == id)
+                .map(OwnRecall::inForce)
+                .filter(flags -> !flags.isEmpty())
+                .findFirst()
+                .map(flags -> coverageOf(readModelQueries, flags));
+    }
+
+    List<String> names(List<Scope> scopes) {
+        return productRepository.names(
+                scopes.stream().flatMap(scope -> ids(scope)).distinct().toList());
+    }
+
+    Optional<CertifiedLot> findLot(String id) {
+        return Optional.ofNullable(session.find(CertifiedLot.class, id));
+    }
+
+    private RecallCoverage coverageOf(ReadModelQueries readModelQueries, List<RecallFlag> flags) {
+        return new RecallCoverage(
+                flags.getFirst().blockTime(),
+                flags.getFirst().doc(),
+                new AffectedItems(this, unitRepository, readModelQueries).indices(RecallSubjects.scope(flags)));
+    }
+
+    private Stream<String> ids(Scope scope) {
+        return switch (scope) {
+            case Scope.OfProduct product -> Stream.of(product.product());
+            case Scope.OfLot lot ->
+                Stream.ofNullable(session.find(CertifiedLot.class, lot.lot())).map(CertifiedLot::productId);
+            case Scope.OfBatch batch -> batchQueries.ofBatches(Stream.of(batch.batch()));
+            case Scope.OfItems some ->
+                batchQueries.ofBatches(some.items().stream().map(BatchItems::batch));
+            case Scope.OfUnit unit ->
+                batchQueries.ofBatches(
+                        unitRepository.packings(unit.unit()).stream().map(step -> step.ref()));
+        };
+    }
+}

@@ -1,0 +1,87 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.supply.part.PartChainQueries;
+import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.supply.part.StoredSeal;
+import com.jitrace.app.sync.outbox.OutboxRow;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** What this package reads from the tables of others. */
+@Dependent
+class RegistrationQueries {
+    /** A record with the openings of its sealed values. */
+    record Copy(StoredRecord record, List<StoredSeal> seals) {}
+
+    private final Session session;
+    private final PartChainQueries partChainQueries;
+    private final PartRepository partRepository;
+
+    @Inject
+    RegistrationQueries(Session session, PartChainQueries partChainQueries, PartRepository partRepository) {
+        this.session = session;
+        this.partChainQueries = partChainQueries;
+        this.partRepository = partRepository;
+    }
+
+    List<String> commitments(WritingRecords.Span span) {
+        return session
+                .createQuery(
+                        "select r from StoredRecord r where r.ref = :ref and r.firstIndex <= :last"
+                                + " and r.lastIndex >= :first order by r.firstIndex",
+                        StoredRecord.class)
+                .setParameter("ref", span.ref())
+                .setParameter("first", span.first())
+                .setParameter("last", span.last())
+                .list()
+                .stream()
+                .filter(stored -> !partChainQueries.refused(stored))
+                .map(StoredRecord::commitment)
+                .toList();
+    }
+
+    List<Copy> copies(List<String> commitments) {
+
+        return session.byMultipleIds(StoredRecord.class).multiLoad(commitments).stream()
+                .map(stored -> new Copy(
+                        stored.copy(),
+                        partRepository.seals(stored).stream()
+                                .map(StoredSeal::copy)
+                                .toList()))
+                .toList();
+    }
+
+    boolean keep(List<Copy> copies, boolean opened) {
+        copies.stream()
+                .filter(copy -> session.find(StoredRecord.class, copy.record().commitment()) == null)
+                .forEach(copy -> session.persist(copy.record().copy()));
+        session.flush();
+        if (opened) {
+            copies.stream()
+                    .flatMap(copy -> copy.seals().stream())
+                    .filter(seal -> session.find(StoredSeal.class, seal.commitment()) == null)
+                    .forEach(seal -> session.persist(seal.copy()));
+        }
+        return true;
+    }
+
+    List<WritingRecords.Span> registered(WritingRecords.Span within) {
+        return session
+                .createQuery(
+                        "select r.firstIndex, r.lastIndex from StoredRecord r where r.ref = :ref and r.firstIndex <= :last"
+                                + " and r.lastIndex >= :first and not exists (select o.id from OutboxRow o"
+                                + " where o.id = r.outboxId and o.state = :refused)",
+                        Object[].class)
+                .setParameter("ref", within.ref())
+                .setParameter("first", within.first())
+                .setParameter("last", within.last())
+                .setParameter("refused", OutboxRow.State.REFUSED)
+                .list()
+                .stream()
+                .map(row -> new WritingRecords.Span(within.ref(), (Integer) row[0], (Integer) row[1]))
+                .toList();
+    }
+}

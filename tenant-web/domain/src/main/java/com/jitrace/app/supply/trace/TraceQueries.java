@@ -1,0 +1,36 @@
+package com.jitrace.app.supply.trace;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import org.hibernate.Session;
+
+/** What this package reads from the tables of others. */
+@Dependent
+class TraceQueries {
+
+    private final Session session;
+
+    @Inject
+    TraceQueries(Session session) {
+        this.session = session;
+    }
+
+    /** The lots that the makers' records name; neighbouring parts may be of several. */
+    String recordedLots(Origin.Stretch items, KnownStops.Told told) {
+        return items.count() == 1 || told.records() == 0
+                ? told.lot()
+                : String.join(
+                        ", ",
+                        Sql.of(
+                                        "SELECT DISTINCT lot FROM part_record WHERE ref = ? AND first_index <= ? AND last_index >= ? AND lot <> '' ORDER BY lot",
+                                        items.ref(),
+                                        items.span().last(),
+                                        items.span().first())
+                                .texts(session));
+    }
+
+    void readOnly() {
+        session.setDefaultReadOnly(true);
+    }
+}

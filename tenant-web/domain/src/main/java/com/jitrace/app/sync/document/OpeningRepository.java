@@ -1,0 +1,55 @@
+package com.jitrace.app.sync.document;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code opening} in the open database. */
+@Dependent
+public class OpeningRepository {
+
+    private final Session session;
+
+    @Inject
+    OpeningRepository(Session session) {
+        this.session = session;
+    }
+
+    /** Salt and content of a commitment, unless they were erased. */
+    public Optional<Opening> find(String commitment) {
+        return Optional.ofNullable(session.find(Opening.class, commitment));
+    }
+
+    /** The openings of these commitments that the database has, without the cost of entities. */
+    public List<Opening> findAll(Collection<String> commitments) {
+        return commitments.isEmpty()
+                ? List.of()
+                : Sql.of(
+                                "SELECT commitment, salt, content, created_at FROM opening WHERE commitment IN (?)",
+                                commitments)
+                        .list(
+                                session,
+                                row -> new Opening(
+                                        row.getString(1), row.getBytes(2), row.getString(3), row.getLong(4)));
+    }
+
+    /** The condition that nothing opens the commitment in this column. */
+    public static Sql isMissingFor(Sql column) {
+        return Sql.of("NOT EXISTS (SELECT 1 FROM opening WHERE opening.commitment = ?)", column);
+    }
+
+    /** Stores openings, unless the database has them. */
+    public void insertMissing(List<Opening> openings) {
+        Sql.insert(
+                session,
+                "INSERT INTO opening (commitment, salt, content, created_at)",
+                openings.stream()
+                        .map(one -> List.<Object>of(one.commitment, one.salt, one.content, one.createdAt))
+                        .toList(),
+                " ON DUPLICATE KEY UPDATE commitment = commitment");
+    }
+}

@@ -1,0 +1,287 @@
+package com.jitrace.app.sync.projection;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.CertifiedLicence;
+import com.jitrace.app.sync.readmodel.CertifiedLot;
+import com.jitrace.app.sync.readmodel.CertifiedParty;
+import com.jitrace.app.sync.readmodel.CertifiedProduct;
+import com.jitrace.app.sync.readmodel.CountedStock;
+import com.jitrace.app.sync.readmodel.Cursor;
+import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.ItemQueries;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.sync.readmodel.StockEvent;
+import com.jitrace.app.sync.readmodel.UnitEvent;
+import com.jitrace.app.sync.routing.PackingList;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.hibernate.Session;
+import org.jspecify.annotations.Nullable;
+
+/** What this package reads from the tables of others. */
+@Dependent
+public class ProjectionRepository {
+    private static final List<String> TABLES = List.of(
+            "rm_party",
+            "rm_licence",
+            "rm_product",
+            "rm_authorisation",
+            "rm_batch",
+            "rm_run",
+            "rm_event",
+            "rm_recall",
+            "rm_unit",
+            "rm_unit_event",
+            "rm_lot",
+            "rm_part",
+            "rm_stock",
+            "rm_stock_event");
+
+    private final Session session;
+    private final RunRepository runRepository;
+
+    @Inject
+    ProjectionRepository(Session session, RunRepository runRepository) {
+        this.session = session;
+        this.runRepository = runRepository;
+    }
+
+    /** The digest of the read model in this session's database, 64 hex digits. */
+    public String digest() {
+        return session.doReturningWork(connection -> digest(connection, runRepository));
+    }
+
+    void insert(RecallFlag recallFlag) {
+        session.persist(recallFlag);
+    }
+
+    List<String> knownUnits(List<String> ids) {
+        return Sql.of("SELECT id FROM rm_unit WHERE id IN (?)", ids).texts(session);
+    }
+
+    boolean hasUnitRecall() {
+        return Sql.of("SELECT COUNT(*) FROM rm_recall WHERE scope = 'unit' AND lifted_at = 0")
+                        .number(session)
+                > 0;
+    }
+
+    void flush() {
+        session.flush();
+    }
+
+    void clear() {
+        session.clear();
+    }
+
+    Optional<CertifiedAuthorisation> findAuthorisation(String id) {
+        return Optional.ofNullable(session.find(CertifiedAuthorisation.class, id));
+    }
+
+    List<CertifiedAuthorisation> authorisationsBelow(String parent) {
+        return session.createQuery(
+                        "from CertifiedAuthorisation a where a.parent = :parent and a.revokedAt = 0",
+                        CertifiedAuthorisation.class)
+                .setParameter("parent", parent)
+                .list();
+    }
+
+    void insert(CertifiedLot certifiedLot) {
+        session.persist(certifiedLot);
+    }
+
+    void insert(CertifiedParty certifiedParty) {
+        session.persist(certifiedParty);
+    }
+
+    Optional<CertifiedLicence> findLicence(String id) {
+        return Optional.ofNullable(session.find(CertifiedLicence.class, id));
+    }
+
+    void insert(CertifiedLicence certifiedLicence) {
+        session.persist(certifiedLicence);
+    }
+
+    Optional<CertifiedProduct> findProduct(String id) {
+        return Optional.ofNullable(session.find(CertifiedProduct.class, id));
+    }
+
+    void insert(CertifiedProduct certifiedProduct) {
+        session.persist(certifiedProduct);
+    }
+
+    void insert(CertifiedAuthorisation certifiedAuthorisation) {
+        session.persist(certifiedAuthorisation);
+    }
+
+    void insert(CertifiedBatch certifiedBatch) {
+        session.persist(certifiedBatch);
+    }
+
+    void insert(PartUse partUse) {
+        session.persist(partUse);
+    }
+
+    void insert(UnitEvent unitEvent) {
+        session.persist(unitEvent);
+    }
+
+    void storeUnits(Set<Map.Entry<String, String>> entrySet, String sender, Map<String, Long> lastLeaves) {
+        Sql.insert(
+                session,
+                "REPLACE INTO rm_unit (id, inside, custodian, last_leaf)",
+                entrySet.stream()
+                        .map(unit -> List.of(
+                                unit.getKey(), unit.getValue(), sender, lastLeaves.getOrDefault(unit.getKey(), 0L)))
+                        .toList(),
+                "");
+    }
+
+    void insertUnitEvents(List<PackingList.Step> steps) {
+        Sql.insert(
+                session,
+                "INSERT INTO rm_unit_event (leaf_index, unit, act, author, to_party, entry, block_time, prior_custodian, prior_addressee, prior_place)",
+                steps.stream()
+                        .map(step -> List.of(
+                                step.leaf(),
+                                step.unit(),
+                                step.act(),
+                                step.author(),
+                                step.to(),
+                                step.entry(),
+                                step.blockTime(),
+                                "",
+                                "",
+                                ""))
+                        .toList(),
+                " ON DUPLICATE KEY UPDATE act = act");
+    }
+
+    List<BatchItems> itemsInUnits(Set<String> units) {
+        return Sql.of("SELECT ref, first_index, last_index FROM rm_run WHERE unit IN (?)", units)
+                .list(session, row -> new BatchItems(row.getString(1), Ranges.of(row.getInt(2), row.getInt(3))));
+    }
+
+    void releaseUnitsInside(Set<String> units) {
+        Sql.of("UPDATE rm_unit SET inside = '', custodian = '', addressee = '' WHERE inside IN (?)", units)
+                .execute(session);
+    }
+
+    void insertUnit(PackedUnit unit) {
+        session.persist(unit);
+    }
+
+    void insertCursor() {
+        Sql.of("INSERT INTO rm_cursor (id, height, block_time) VALUES (?, 0, 0)", Cursor.ONLY)
+                .execute(session);
+    }
+
+    void insert(StockEvent stockEvent) {
+        session.persist(stockEvent);
+    }
+
+    Optional<CertifiedBatch> findBatch(String id) {
+        return Optional.ofNullable(session.find(CertifiedBatch.class, id));
+    }
+
+    void insert(CountedStock countedStock) {
+        session.persist(countedStock);
+    }
+
+    void delete(CountedStock countedStock) {
+        session.remove(countedStock);
+    }
+
+    void addHoldings(List<List<?>> rows) {
+        Sql.insert(
+                session,
+                "INSERT INTO rm_holding (ref, custodian, addressee, place, status, product_id, items, since)",
+                rows,
+                " ON DUPLICATE KEY UPDATE items = items + VALUES(items), since = GREATEST(since, VALUES(since))");
+    }
+
+    void deleteEmptyHoldings(
+            Map<GoodsGroup, SumWriter.Flow> flows, List<List<?>> rows, Map<String, String> products, long blockTime) {
+        List<Sql> emptied = new ArrayList<>();
+        flows.forEach((group, flow) -> {
+            rows.add(List.of(
+                    group.ref(),
+                    group.custodian(),
+                    group.addressee(),
+                    group.place(),
+                    group.status(),
+                    products.getOrDefault(group.ref(), ""),
+                    flow.joined - flow.left,
+                    flow.joined > 0 ? blockTime : 0));
+            if (flow.left > 0) {
+                emptied.add(Sql.of("? AND items <= 0", ItemQueries.condition(group)));
+            }
+        });
+        Sql.delete(session, "rm_holding", emptied);
+    }
+
+    void addSales(List<List<?>> rows) {
+        Sql.insert(
+                session,
+                "INSERT INTO rm_sale (epoch_day, ref, custodian, place, product_id, items)",
+                rows,
+                " ON DUPLICATE KEY UPDATE items = items + VALUES(items)");
+    }
+
+    private static String digest(Connection connection, RunRepository runs) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (String table : TABLES) {
+                digest.update((table + "\n").getBytes(StandardCharsets.US_ASCII));
+                if (table.equals("rm_run")) {
+                    runs.forEach(run -> run.columns().values().forEach(value -> update(digest, value)));
+                    continue;
+                }
+                try (ResultSet rows = statement.executeQuery("SELECT * FROM " + table + " ORDER BY 1, 2, 3")) {
+                    int columns = rows.getMetaData().getColumnCount();
+                    while (rows.next()) {
+                        for (int i = 1; i <= columns; i++) {
+                            // rows that were projected before this column existed lack its value
+                            if (!table.equals("rm_event")
+                                    || !rows.getMetaData().getColumnLabel(i).equals("doc")) {
+                                update(digest, rows.getString(i));
+                            }
+                        }
+                    }
+                }
+            }
+            // without the table's name, so that a brand without an own key keeps its digest
+            try (ResultSet rows = statement.executeQuery("SELECT state FROM rm_own_key")) {
+                while (rows.next()) {
+                    digest.update(rows.getString(1).getBytes(StandardCharsets.UTF_8));
+                }
+            }
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static void update(MessageDigest digest, @Nullable Object value) {
+        digest.update((value + "\u0000").getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,28 @@
+package com.jitrace.app.sync.readmodel;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code rm_cursor} in the open database. */
+@Dependent
+public class CursorRepository {
+
+    private final Session session;
+
+    @Inject
+    CursorRepository(Session session) {
+        this.session = session;
+    }
+
+    public Cursor find() {
+        return Sql.of("SELECT height, block_time, rights_height FROM rm_cursor WHERE id = ?", Cursor.ONLY)
+                .list(session, row -> new Cursor(row.getLong(1), row.getLong(2), row.getLong(3)))
+                .getFirst();
+    }
+
+    public long height() {
+        return Sql.of("SELECT height FROM rm_cursor").number(session);
+    }
+}

@@ -1,0 +1,26 @@
+package com.jitrace.app.sync.routing;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import org.hibernate.Session;
+
+/** Reads and writes the table {@code routed_run} in the open database. */
+@Dependent
+class RoutedRunRepository {
+
+    private final Session session;
+
+    @Inject
+    RoutedRunRepository(Session session) {
+        this.session = session;
+    }
+
+    List<BatchItems> itemsInUnits(List<String> within) {
+        return Sql.of("SELECT ref, first_index, last_index FROM routed_run WHERE unit IN (?)", within)
+                .list(session, row -> new BatchItems(row.getString(1), Ranges.of(row.getInt(2), row.getInt(3))));
+    }
+}
