@@ -2,10 +2,13 @@ package com.jitrace.app.web.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.web.testing.ApiDescription;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -24,9 +27,13 @@ class ManualTopicsTest {
     private static void assertIsATopic(String page) throws IOException {
         URI address = URI.create(ManualTopics.address(page));
         assertThat(address.getPath()).as(page).isNotEqualTo(ManualTopics.INDEX);
+        assertExists(address, page);
+    }
+
+    private static void assertExists(URI address, String source) throws IOException {
         String markdown = Files.readString(Path.of(address.getPath().replace("/manual/", "../../")));
         assertThat(ManualPage.of(markdown, link -> true).html())
-                .as(page)
+                .as(source)
                 .contains(address.getFragment() == null ? "<h1" : " id=\"" + address.getFragment() + "\"");
     }
 
@@ -37,11 +44,23 @@ class ManualTopicsTest {
     }
 
     @Test
-    void theCommentsAroundAGeneratedTableAreNotShown() throws IOException {
-        String markdown = Files.readString(Path.of("../../docs/integrate/rest-api.md"));
-        assertThat(markdown).contains("<!--");
-        assertThat(ManualPage.of(markdown, link -> true).html())
-                .contains("<code>POST /workshops</code></td>")
-                .doesNotContain("&lt;!--");
+    void aCommentIsNotShown() {
+        assertThat(ManualPage.of("# Title\n<!-- a note -->\nText", link -> true).html())
+                .contains("Text")
+                .doesNotContain("a note");
+    }
+
+    @Test
+    void eachLinkOfTheRestReferenceLeadsToATopic() throws IOException {
+        List<String> links = Pattern.compile("\\]\\((/manual/[^)]+)\\)")
+                .matcher(ApiDescription.BUILT.json().toString())
+                .results()
+                .map(link -> link.group(1))
+                .toList();
+
+        assertThat(links).isNotEmpty();
+        for (String link : links) {
+            assertExists(URI.create(link), link);
+        }
     }
 }

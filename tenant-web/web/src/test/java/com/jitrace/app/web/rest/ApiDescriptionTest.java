@@ -6,13 +6,11 @@ import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.web.security.operation.RestOperation;
 import com.jitrace.app.web.testing.ApiDescription;
 import com.jitrace.app.web.testing.ApiDescription.Operation;
+import com.jitrace.app.web.testing.DescribedAnswers;
 import com.jitrace.app.web.testing.WebBeans;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonPointer;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -102,22 +100,22 @@ class ApiDescriptionTest {
     }
 
     @Test
-    void theTablesOfTheManualComeFromTheDescription() throws IOException {
-        Path manual = Path.of("src")
-                .toRealPath()
-                .resolve("../../../docs/integrate/rest-api.md")
-                .normalize();
-        String written = Files.readString(manual);
-        String generated = ManualTables.regenerate(written);
-        Path right = Path.of("target/rest-api.md");
-        Files.writeString(right, generated);
+    void everyExampleOfARequestFitsItsSchema() {
+        List<Operation> withExample = API.operations().stream()
+                .filter(operation -> jsonBody(operation).containsKey("example"))
+                .toList();
 
-        assertThat(written)
-                .as("copy " + right.toAbsolutePath() + " to " + manual)
-                .isEqualTo(generated);
-        assertThat(generated)
-                .contains(API.operations().stream()
-                        .map(operation -> "| `" + operation.call() + "` |")
-                        .toList());
+        assertThat(withExample).extracting(Operation::call).contains("POST /batches", "POST /shipments", "POST /sales");
+        assertThat(withExample).allSatisfy(operation -> {
+            JsonObject body = jsonBody(operation);
+            assertThat(DescribedAnswers.faults(body.getJsonObject("example"), body.getJsonObject("schema")))
+                    .as(operation.call())
+                    .isEmpty();
+        });
+    }
+
+    private static JsonObject jsonBody(Operation operation) {
+        JsonObject body = ApiDescription.object(operation.json(), "requestBody");
+        return ApiDescription.object(ApiDescription.object(body, "content"), ApiDescription.JSON);
     }
 }

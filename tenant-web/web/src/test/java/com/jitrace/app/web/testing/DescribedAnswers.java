@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Holds each answer that a test gets against the OpenAPI description, since a method that returns a Response can declare what it likes. */
-final class DescribedAnswers {
+public final class DescribedAnswers {
     private static final ApiDescription API = ApiDescription.BUILT;
     private static final List<Operation> OPERATIONS = API.operations();
 
@@ -32,12 +32,12 @@ final class DescribedAnswers {
                                 && path.matches(TestSite.API + operation.path().replaceAll("\\{\\w+}", "[^/]+")))
                 .max(Comparator.comparing(
                         operation -> operation.path().replaceAll("\\{\\w+}", "").length()))
-                .ifPresent(operation -> assertThat(faults(operation, reply))
+                .ifPresent(operation -> assertThat(faultsOfReply(operation, reply))
                         .as("the answer %d to %s against its description", reply.status(), operation.call())
                         .isEmpty());
     }
 
-    private static List<String> faults(Operation operation, Reply reply) {
+    private static List<String> faultsOfReply(Operation operation, Reply reply) {
         JsonObject declared =
                 ApiDescription.object(operation.json(), "responses").getJsonObject(String.valueOf(reply.status()));
         if (declared == null) {
@@ -58,6 +58,13 @@ final class DescribedAnswers {
                 compare(reader.readValue(), content.getJsonObject(type).getJsonObject("schema"), "answer", faults);
             }
         }
+        return faults;
+    }
+
+    /** Where a value differs from a schema of the description. */
+    public static List<String> faults(JsonValue value, JsonObject schema) {
+        List<String> faults = new ArrayList<>();
+        compare(value, schema, "body", faults);
         return faults;
     }
 

@@ -99,7 +99,10 @@ public class ThresholdsResource {
 
     @POST
     @Consumes("application/json")
-    @Operation(operationId = "setThresholds", summary = "Save the thresholds of alerts")
+    @Operation(operationId = "setThresholds", summary = "Save the thresholds of alerts", description = """
+            The points for an alert range from 10 to those for amber, and these from 50 to 200. Diversion takes 1 to \
+            1,000 items and 1 to 80 percent. A change applies to each code from its next check.\
+            """)
     public ThresholdValues save(ThresholdValues values) {
         choosing.save(values.valid());
         return values;

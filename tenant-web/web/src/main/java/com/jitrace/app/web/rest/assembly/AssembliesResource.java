@@ -199,7 +199,10 @@ public class AssembliesResource {
     @POST
     @Path("stock")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "countPieces", summary = "Count pieces in, out or over to a partner")
+    @Operation(operationId = "countPieces", summary = "Count pieces in, out or over to a partner", description = """
+            `amount` may name a related unit, as in `2.5 kg` for grams. `1,500` is refused, because it has two \
+            meanings. `quantity` is whole units; entries on the chain count thousandths of a material's unit.\
+            """)
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response count(PieceCountRequest request) {
         AssemblyRecorder.Flow flow = request.pieces();

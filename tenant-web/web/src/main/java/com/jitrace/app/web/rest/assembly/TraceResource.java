@@ -96,7 +96,10 @@ public class TraceResource {
     @GET
     @Path("affected")
     @Produces({"text/csv", "application/json"})
-    @Operation(operationId = "downloadAffectedItems", summary = "Download the items that contain it")
+    @Operation(operationId = "downloadAffectedItems", summary = "Download the items that contain it", description = """
+            The file has product, lot, status, holder and region, but no codes. Its column `item` counts from 0, and \
+            `number` from 1.\
+            """)
     @APIResponse(
             responseCode = "200",
             description = "One row for each item",

@@ -58,7 +58,15 @@ public class ArchivesResource {
     @Operation(
             operationId = "uploadArchive",
             summary = "Upload a ZIP file of documents and pictures",
-            description = "Up to 500 files. A file that is refused stops only the rows that name it.")
+            description = """
+            Up to 500 files. A file that is refused stops only the rows that name it.
+
+            - Folders, capitals and the ending may be left out, as long as only one file fits. Folders that both \
+            name must agree: `H3/cert.pdf` does not find `H1/cert.pdf`.
+            - Names may be in UTF-8, or as Windows writes them in western Europe (code page 850), China (GBK) and \
+            Taiwan (Big5). The files that macOS and Windows add are ignored.
+            - A ZIP file with a password is refused.\
+            """)
     @APIResponseSchema(value = ArchiveAnswer.class, responseCode = "201")
     public Response upload(InputStream upload) {
         return switch (archiveService.upload(upload)) {

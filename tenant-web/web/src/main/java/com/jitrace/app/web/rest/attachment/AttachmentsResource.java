@@ -35,8 +35,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Files on items, lots and heats. */
@@ -127,6 +129,10 @@ public class AttachmentsResource {
             operationId = "attachFile",
             summary = "Attach a file to items, a lot or a heat",
             description = "A repetition adds nothing.")
+    @RequestBody(content = @Content(example = """
+            {"kind": "en10204", "sha256": "4db1fc615cf473bc37dfc807977633aceb8cd7fb0c833bb5d73c024907e657ba",
+            "heat": "H4711"}
+            """))
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response attach(AttachmentBody body) {
         if (Stream.of(body.codes(), body.heat(), body.lot())
@@ -154,10 +160,24 @@ public class AttachmentsResource {
     @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 10)
-    @Operation(
-            operationId = "importAttachments",
-            summary = "Attach the files that a sheet names",
-            description = "The columns are file, kind, code, heat, supplier, lot and gtin.")
+    @Operation(operationId = "importAttachments", summary = "Attach the files that a sheet names", description = """
+            The columns are file, kind, code, heat, supplier, lot and gtin.
+
+            | column | content |
+            |---|---|
+            | `file` | a name in the ZIP file, or the SHA-256 of an uploaded file |
+            | `kind` | its id or label; if it is empty, the kind chosen in the form |
+            | `code`, `heat`, `lot` | what the file belongs to; the first of these that is filled in counts |
+            | `supplier` | for a brand: the heat's maker. It may be empty if only one supplier's parts have the heat \
+            |
+            | `gtin` | the lot's product |
+
+            A `lot` means a heat if the row has a `supplier`, or if its sender may not release goods.
+
+            The sheet of [parts' records](/manual/docs/trace/parts.md) takes a ZIP file in the same way: its column \
+            `certificate` then has file names. The brand gets these certificates when the parts are shipped. Its \
+            column for the heat is read as the lot. If the sheet has both, the preview asks which counts.\
+            """)
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response take(
             @BeanParam AttachmentParameters said,

@@ -102,7 +102,12 @@ public class ServiceEntriesResource {
     @Operation(
             operationId = "reportWorkshopSale",
             summary = "Report the sale of an item in the workshop",
-            description = "Only for an item whose dealer records nothing.")
+            description = """
+            Only for an item whose dealer records nothing.
+
+            The chain takes no sale of a recalled item. A workshop can write into its service book without one, but \
+            cannot replace a part of it.\
+            """)
     public void reportSale(WorkshopSale request) {
         CareAnswers.requireDone(sales.report(
                 request.code(),
@@ -122,10 +127,18 @@ public class ServiceEntriesResource {
     @POST
     @Path("replacements")
     @Consumes("application/json")
-    @Operation(
-            operationId = "replacePart",
-            summary = "Replace a part of a sold item",
-            description = "A workshop then receives the old part like a shipment.")
+    @Operation(operationId = "replacePart", summary = "Replace a part of a sold item", description = """
+            A workshop then receives the old part like a shipment.
+
+            A spare that the brand has never let in must pass the checks of a receiving gate, except sampling. For \
+            example, its maker must still be authorised, and its recorded values within tolerance.
+
+            The old part may be inside a [bought part](/manual/docs/trace/supplies.md), such as a motor's bearing. \
+            The new one must then be the same product. Only the motor's maker can change what the chain has inside \
+            the motor, so its warnings about the old bearing still reach the item, until the brand ends them. A \
+            spare from the brand's own stock is recorded as built into the item; any other is only in the service \
+            book.\
+            """)
     @APIResponseSchema(value = PartReplaced.class, responseCode = "200")
     public Response replace(PartReplacement request) {
         return switch (replacing.replace(request.code(), request.oldPart(), request.newPart())) {

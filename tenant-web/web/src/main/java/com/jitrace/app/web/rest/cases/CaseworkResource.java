@@ -19,8 +19,10 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
@@ -114,6 +116,9 @@ public class CaseworkResource {
             operationId = "askCasePartner",
             summary = "Ask the partner of a case",
             description = "A further question can follow its answer.")
+    @RequestBody(content = @Content(example = """
+            {"words": "Who got these?", "withItems": true}
+            """))
     @APIResponse(responseCode = "204", description = "Stored")
     public Response ask(@PathParam("id") String id, CaseQuestionRequest request) {
         return CaseCalls.answer(asking.ask(CaseCalls.id(id), request.words(), request.withItems()));
@@ -122,10 +127,27 @@ public class CaseworkResource {
     @POST
     @Path("{id}/decisions")
     @Consumes("application/json")
-    @Operation(
-            operationId = "decideCase",
-            summary = "Decide a case",
-            description = "A decision about one code also marks it. A second decision is refused with ALREADY_DECIDED.")
+    @Operation(operationId = "decideCase", summary = "Decide a case", description = """
+            A decision about one code also marks it. A second decision is refused with ALREADY_DECIDED.
+
+            A successful change to a case returns 204. A refused one stores nothing, and returns 422 with one of \
+            these codes:
+
+            | code | meaning |
+            |---|---|
+            | `WORDS` | the text is empty or too long |
+            | `ALREADY_DECIDED`, `ALREADY_ANSWERED` | someone else decided or answered first |
+            | `WRONG_DECISION` | the decision does not apply to this alert; `GET /alerts/{id}/case` lists those that \
+            do |
+            | `NO_COLLEAGUE`, `NO_REPORT` | the account cannot work on cases; no report has this reference |
+            | `NOT_A_PHOTO` | the file is not JPEG, PNG or WebP, is too large, or has too long a caption |
+            | `TOO_MANY_PHOTOS`, `TOO_MANY_ENTRIES` | the case has 12 photos, or 200 steps |
+            | `NOBODY_TO_ASK` | the alert names no partner, or nobody there can sign in and answer |
+            | `QUESTION_PENDING` | the last question has no answer yet |\
+            """)
+    @RequestBody(content = @Content(example = """
+            {"decision": "CONFIRMED", "words": "Admitted"}
+            """))
     @APIResponse(responseCode = "204", description = "Stored")
     public Response decide(@PathParam("id") String id, CaseDecisionRequest request) {
         return CaseCalls.answer(deciding.decide(

@@ -20,8 +20,10 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +77,9 @@ public class CodeMarksResource {
             summary = "Set, change or lift the mark of a code",
             description =
                     "The consumer's page follows at once. NONE lifts the mark; any other decides the open alerts about the code's checks.")
+    @RequestBody(content = @Content(example = """
+            {"item": "7F3KQ/11", "mark": "COPIED", "words": "Seen twice"}
+            """))
     @APIResponse(responseCode = "204", description = "Stored")
     public Response mark(CodeMarkRequest request) {
         return CaseCalls.answer(deciding.mark(

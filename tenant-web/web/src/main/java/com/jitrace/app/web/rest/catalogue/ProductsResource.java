@@ -50,6 +50,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.jspecify.annotations.Nullable;
@@ -156,11 +157,16 @@ public class ProductsResource {
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.CATALOGUE)
-    @Operation(
-            operationId = "writeProduct",
-            summary = "Write a product, or import a catalogue",
-            description =
-                    "JSON stores a new product, or a new version of the one with this GTIN. A CSV or XLSX file has the columns gtin, name, description, sku, unit, pictures and one for each attribute.")
+    @Operation(operationId = "writeProduct", summary = "Write a product, or import a catalogue", description = """
+            JSON stores a new product, or a new version of the one with this GTIN. A CSV or XLSX file has the \
+            columns gtin, name, description, sku, unit, pictures and one for each attribute.
+
+            An omitted field keeps its value; send `""`, `[]` or `{}` to clear it. Upload pictures and documents \
+            first, and refer to them by the SHA-256 of that answer.\
+            """)
+    @RequestBody(content = @Content(example = """
+            {"gtin": "09506000134352", "name": "Green tea", "description": "Picked in April."}
+            """))
     @APIResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = ProductsTaken.class)))
     @APIResponse(
             responseCode = "200",

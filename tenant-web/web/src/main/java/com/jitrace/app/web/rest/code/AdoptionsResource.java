@@ -157,10 +157,12 @@ public class AdoptionsResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     @NeedsScope(Scope.CODES)
     @BodyLimit(mebibytes = 1024)
-    @Operation(
-            operationId = "uploadSerials",
-            summary = "Adopt up to ten million serials",
-            description = "One in each line. A job adopts all of them or none.")
+    @Operation(operationId = "uploadSerials", summary = "Adopt up to ten million serials", description = """
+            One in each line. A job adopts all of them or none.
+
+            The list is judged like a table; its first 2,000 serials show what is usual. A line like `A1001-A1003` \
+            or `2-Jan` refuses it, unless you add `accept=serial`. The job goes on after a restart.\
+            """)
     @APIResponseSchema(value = AdoptionStarted.class, responseCode = "202")
     public Response upload(
             @BeanParam SerialParameters said,

@@ -28,8 +28,10 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Batches of codes of the signed-in brand. */
@@ -113,10 +115,14 @@ public class BatchesResource {
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.CODES)
-    @Operation(
-            operationId = "orderCodes",
-            summary = "Order codes",
-            description = "A job makes the codes and sends their commitment to the chain.")
+    @Operation(operationId = "orderCodes", summary = "Order codes", description = """
+            A job makes the codes and sends their commitment to the chain.
+
+            The batch's `submission` is 0 until the job has submitted the batch to the chain.\
+            """)
+    @RequestBody(content = @Content(example = """
+            {"product": "e45f3f1c21e53df27f1607fe3d9e54da", "count": 100}
+            """))
     @APIResponseSchema(value = CodeOrderAnswer.class, responseCode = "202")
     public Response order(CodeOrderRequest request) {
         return switch (ordering.order(request.product(), request.count())) {
@@ -144,10 +150,16 @@ public class BatchesResource {
     @Path("{ref}/exports")
     @Consumes("application/json")
     @NeedsScope(Scope.CODES)
-    @Operation(
-            operationId = "askForCodes",
-            summary = "Ask for a batch's codes or labels",
-            description = "Another person must approve it.")
+    @Operation(operationId = "askForCodes", summary = "Ask for a batch's codes or labels", description = """
+            Another person must approve it.
+
+            The format `print` is the list for a printer, and `csv` adds the hidden codes. `pdf` gives A4 sheets of \
+            24 plain labels and `svg` a ZIP file of images, each for up to 10,000 codes. `zpl` gives labels of 40 × \
+            40 mm at 203 dpi.\
+            """)
+    @RequestBody(content = @Content(example = """
+            {"format": "print"}
+            """))
     @APIResponseSchema(value = ExportAsked.class, responseCode = "202")
     public Response export(@PathParam("ref") String ref, ExportRequest request) {
         ExportingCodes.Asking asking = request.first()

@@ -91,7 +91,62 @@ public class ItemsResource {
     private HttpServletRequest http;
 
     @GET
-    @Operation(operationId = "getVerdict", summary = "Get the verdict on a code, with its proof")
+    @Operation(operationId = "getVerdict", summary = "Get the verdict on a code, with its proof", description = """
+            `region`, `division` (such as `CN-4405`) or `near` says where the consumer is. An unknown division is \
+            refused with the code `DIVISION`. `product` has the current data, and `productAsReleased` those of the \
+            release.
+
+            - **MISMATCH** covers an unexpected [place](/manual/docs/protect/consumer-page.md#the-consumers-place), \
+            goods that a receiver reported missing (`status.missing`), unsold goods from an [expired \
+            lot](/manual/docs/trace/trade.md#lots) (`status.expired`), and goods that the brand has [marked as lost \
+            or stolen](/manual/docs/protect/market.md) (`status.lost`). A part of a set or product has this state \
+            too (`status.consumed`), because released checkers compute it so. Its page is blue, and names what it \
+            belongs to.
+            - **SOLD** is blue unless the item has an owner, has expired, or its checks warn. The page shows the \
+            checks since the sale (`checks.sinceSale` in the JSON), and says so if only the buyer recorded the sale.
+            - **OPEN** is the normal first verdict for a good item, until the consumer gives a place. It also \
+            appears when the record is over ten minutes old, a listed part is held or recalled, or the item's holder \
+            has no valid authorisation (`status.partner-ended`). After a \
+            [restore](/manual/docs/operate/backup.md#what-is-kept) it replaces MATCH while a warning may be missing \
+            (`status.warnings-lost`, `status.records-lost`).
+            - An item with a [registered owner](/manual/docs/protect/app.md) can be anywhere, so no place changes \
+            its verdict. If the brand has announced a replacement for the owner's lost key, a warning appears below \
+            the verdict. The JSON object `owner` has `key`, `entry`, `since`, `certificate`, `stolen`, `recovery`, \
+            [`backing` and `disputed`](/manual/docs/protect/disputes.md).
+
+            `sale` and each step of `journey` also have a `division` if their city is known. It is derived from \
+            `region` and `city`, and only those two are covered by the proof. `region` and the arguments of \
+            `reasons` are always ISO 3166 codes.
+
+            **The reason for a code's history is the first of these that applies**
+
+            | cause | reason | the page says |
+            |---|---|---|
+            | marked as copied | `history.copied` | red: the brand has found copies |
+            | marked as shown in public | `history.public` | grey: the code proves nothing |
+            | a [tester](/manual/docs/protect/market.md) | `history.tester` | blue: a tester, not for sale |
+            | level red | `history.widespread` | red: the code proves nothing |
+            | level amber, and attempts from 2 sources to register an already owned item | `history.second-claims` | \
+            amber: several people had the hidden code |
+            | level amber | `history.repeated` | amber: many people have checked it |
+            | 10 checks since the sale, and a crowded day | `history.after-sale` | amber: the count since the sale |
+            | 10 checks, or 6 since the sale; after an explanation, 35 new points | `history.often` | blue: checked \
+            often |
+            | an open medium or strong alert about the code, or \
+            [reports](/manual/docs/protect/cases.md#consumers-reports) that two sources or a person back | \
+            `history.under-review` | blue: the brand has an open question |
+            | marked as explained | `history.explained` | the count, and that the brand knows why |
+            | none of these | `history.quiet` | the count |
+
+            A hold that only a supplier's notice has caused is no decision of the brand. The page then says that a \
+            supplier has reported a possible fault, and the JSON has `suppliersNotice`.
+
+            The JSON lists an item's parts in `inside`, with `name`, `pieces`, `firstBuiltIn`, `lastBuiltIn`, \
+            `maker` (BRAND, SUPPLIER, BOTH, UNTOLD) and `condition` (IN_ORDER, HELD, RECALLED).
+
+            For programs, a guessable serial has the state `UNKNOWN` with the reason `serial.guessable` and the list \
+            `possibleRecalls`, or `RECALLED` if the whole product is. Without a GTIN, its page names only the brand.\
+            """)
     @APIResponseSchema(value = VerdictAnswer.class, responseCode = "200")
     public Response verdict(
             @BeanParam ItemAddress address,
@@ -133,7 +188,24 @@ public class ItemsResource {
     @Path("checks")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(operationId = "checkItemAtPlace", summary = "Get the verdict for a region or city")
+    @Operation(operationId = "checkItemAtPlace", summary = "Get the verdict for a region or city", description = """
+            **The reasons for a place**
+
+            | the consumer is | reason | answer |
+            |---|---|---|
+            | where the item was last recorded or sold | `place.fits` | fits |
+            | in the holder's territory | `place.market` | fits |
+            | located in a city next to that territory | `place.neighbouring` | blue: on record, and usual |
+            | anywhere in a region of which the territory has only some cities | `place.too-wide` | blue: on record; \
+            asks for the city |
+            | outside that territory, but in the same country or one of the brand's markets | `place.other-region` | \
+            blue: meant for another region |
+            | anywhere else | `place.elsewhere` | blue: meant for another market |
+            | outside the brand's markets, while no shipment is recorded | `place.nothing-recorded` | not compared |
+            | anywhere, with a built-in part, a tester or lost goods | `place.anywhere` | not compared |
+            | outside the city or region where the item was sold | `place.sold-elsewhere` | not compared, because \
+            sold items can be posted or given away |\
+            """)
     @APIResponseSchema(value = VerdictAnswer.class, responseCode = "200")
     public Response check(@BeanParam ItemAddress address, PlaceCheck request) {
         address.refuseMalformedGtin();

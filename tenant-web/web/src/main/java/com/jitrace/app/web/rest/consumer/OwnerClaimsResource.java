@@ -91,7 +91,13 @@ public class OwnerClaimsResource {
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(operationId = "claimItem", summary = "Become the first owner")
+    @Operation(operationId = "claimItem", summary = "Become the first owner", description = """
+            A right hidden code is refused with `CONTRADICTS_RECORD` if the unsold item is missing, lost or recorded \
+            far away, with `NOT_FOR_SALE` if it is not released, with `CODE_KNOWN` after a return, a dispute or one \
+            of those two attempts, with `RECEIPT_NEEDED` if the buyer was given a receipt code, and with \
+            `ALREADY_OWNED` if somebody was first. If the record names no territory, or the holder records nothing, \
+            distance alone refuses nothing, but alerts the brand.\
+            """)
     @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
     public Response claim(@BeanParam ItemAddress address, OwnerClaim request) {
         OwnableItem item = calls.item(address);

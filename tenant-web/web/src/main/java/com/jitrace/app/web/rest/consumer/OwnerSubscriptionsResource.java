@@ -75,10 +75,26 @@ public class OwnerSubscriptionsResource {
     @Path("readings")
     @Consumes("application/json")
     @NeedsScope(Scope.READ)
-    @Operation(
-            operationId = "readOwnerSubscriptions",
-            summary = "See where an owner is told",
-            description = "Signed with the act subscriptions; for is empty.")
+    @Operation(operationId = "readOwnerSubscriptions", summary = "See where an owner is told", description = """
+            Signed with the act subscriptions; for is empty.
+
+            **All requests about messages**
+
+            Each path under `items/{gtin}/{serial}/subscriptions/` takes a [signed \
+            request](/manual/docs/spec/owners.md#requests) that ends within 10 minutes, and returns the choices.
+
+            | path | `act` | `for` |
+            |---|---|---|
+            | `readings` | `subscriptions` | "" |
+            | `push` | `push` | the subscription's `endpoint`, `p256dh` and `auth`, separated by spaces |
+            | `mail` | `mail` | the address, a space, and 32 to 64 secret hex digits in lower case |
+            | `news` | `news` | `yes` or `no`; it applies while the item has a phone or an address |
+            | `endings` | `unsubscribe` | `push` or `mail` |
+
+            Items of one brand with the same address and secret share a confirmation. The app's secret is \
+            `derive(secret, "mail/" ‖ brand's name)`. `GET /owner-messages/push-key` gives the key to subscribe \
+            with. A push message is the JSON `{kind,tag,title,body,link}`.\
+            """)
     public OwnerSubscriptions read(@BeanParam ItemAddress address, SignedRequest request) {
         return OwnerSubscriptions.of(subscribing.read(calls.item(address), request.signed()));
     }

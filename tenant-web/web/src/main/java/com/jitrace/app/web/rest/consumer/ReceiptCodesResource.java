@@ -14,7 +14,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 
 /** The link that a till prints as a QR code on the buyer's receipt. */
 @Path("receipt-codes")
@@ -42,11 +44,15 @@ public class ReceiptCodesResource {
 
     @POST
     @NeedsScope(Scope.CAPTURE)
-    @Operation(
-            operationId = "issueReceiptCode",
-            summary = "Hand a sold item to its buyer",
-            description =
-                    "For the seller, within 30 minutes after the sale became final. A second code replaces the first.")
+    @Operation(operationId = "issueReceiptCode", summary = "Hand a sold item to its buyer", description = """
+            For the seller, within 30 minutes after the sale became final. A second code replaces the first.
+
+            If a partner ever took the item back without having sold it, send its hidden code as `inner`, or the \
+            answer is `HIDDEN_CODE_NEEDED`.\
+            """)
+    @RequestBody(content = @Content(example = """
+            {"code": "7F3KQXSJM1BPHGQSPCDN"}
+            """))
     public ReceiptCodeAnswer issue(ReceiptCodeRequest request) {
         IssuingReceiptCodes.ReceiptCode code =
                 OwnerCalls.granted(issuing.issue(request.code(), request.inner().orElse("")));

@@ -39,7 +39,10 @@ public class SupportAccessResource {
 
     @POST
     @Consumes("application/json")
-    @Operation(operationId = "grantSupportAccess", summary = "Let operators read for some hours")
+    @Operation(operationId = "grantSupportAccess", summary = "Let operators read for some hours", description = """
+            Operators then send the brand's id in the header `X-JiTrace-Support`. Without a grant they get 403 \
+            `NO_SUPPORT_ACCESS`, and for a change 403 `SUPPORT_READS_ONLY`.\
+            """)
     public SupportAnswer grant(SupportRequest request) {
         CustomerCalls.require(granting.grant(request.hours()));
         return read();

@@ -31,7 +31,21 @@ public class UsageFilesResource {
 
     @POST
     @Consumes("application/json")
-    @Operation(operationId = "orderUsageFile", summary = "Order a month's usage of all brands as CSV")
+    @Operation(
+            operationId = "orderUsageFile",
+            summary = "Order a month's usage of all brands as CSV",
+            description = """
+            | column | content |
+            |---|---|
+            | `month`, `brand_id`, `brand` | year and month; the organisation's id and name |
+            | `plan`, `price` | the brand's plan and its price at the time of export |
+            | `codes_granted` | codes in licences that the operators finished signing in the month |
+            | `codes_issued` | codes in batches that became final in the month, including cancelled codes |
+            | `records` | entries about the brand's items, by anybody; one entry can name many items |
+            | `checks` | [counted checks](/manual/docs/protect/consumer-page.md#counted-checks) of consumers |
+            | `stored_bytes` | size of pictures, documents and videos at the time of export |
+            | `status` | `active`, `suspended` or `left` at the time of export, or `incomplete` |\
+            """)
     @APIResponseSchema(value = JobAnswer.class, responseCode = "202")
     public Response order(UsageFileRequest request) {
         Job job = ordering.order(CustomerCalls.month(request.month()));

@@ -6,7 +6,6 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.Path;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +22,7 @@ import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 import org.eclipse.microprofile.openapi.models.parameters.Parameter;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.eclipse.microprofile.openapi.models.security.SecurityScheme;
+import org.eclipse.microprofile.openapi.models.tags.Tag;
 
 /** Adds what SmallRye cannot see: roles, scopes, limits, problem answers, and what the filters of every request do. */
 public final class DescriptionFilter implements OASFilter {
@@ -30,38 +30,51 @@ public final class DescriptionFilter implements OASFilter {
     private static final String IDEMPOTENCY = "IdempotencyKey";
     /** Resources take these parameters as texts, so that a wrong one is answered with its name. */
     private static final Set<String> WHOLE_NUMBERS = Set.of("limit", "offset", "page", "days", "after");
-    /** The title of each package, in the order of the description. */
-    private static final List<Map.Entry<String, String>> AREAS = List.of(
-            Map.entry("catalogue", "Products"),
-            Map.entry("code", "Codes"),
-            Map.entry("label", "Labels and printing"),
-            Map.entry("movement", "Movements"),
-            Map.entry("line", "Packing line and NFC tags"),
-            Map.entry("partner", "Partners"),
-            Map.entry("route", "Routes and shop orders"),
-            Map.entry("site", "Sites"),
-            Map.entry("transport", "Transports"),
-            Map.entry("dryrun", "Dry runs of files"),
-            Map.entry("alert", "Alerts"),
-            Map.entry("attachment", "Files"),
-            Map.entry("industry", "Industry packs"),
-            Map.entry("insight", "Numbers and search"),
-            Map.entry("part", "Parts"),
-            Map.entry("passport", "Passports"),
-            Map.entry("purchasing", "Orders and returns of parts"),
-            Map.entry("gate", "Receiving gate"),
-            Map.entry("assembly", "Assembly and tracing"),
-            Map.entry("quality", "Quality and recalls"),
-            Map.entry("consumer", "Consumers and owners"),
-            Map.entry("care", "After sales"),
-            Map.entry("cases", "Cases"),
-            Map.entry("market", "Deliveries, lost goods and visits"),
-            Map.entry("work", "Work"),
-            Map.entry("webhook", "Webhooks"),
-            Map.entry("ownkey", "Own key"),
-            Map.entry("customer", "Licences, customers and domains"),
-            Map.entry("people", "People"),
-            Map.entry("operator", "Operators"));
+    /** In the order of the description. */
+    private static final List<Area> AREAS = List.of(
+            new Area("catalogue", "Products", "guide/console.md#products"),
+            new Area("code", "Codes", "guide/console.md#codes"),
+            new Area("label", "Labels and printing", "protect/labels.md"),
+            new Area("movement", "Movements", "trace/movements.md"),
+            new Area("line", "Packing line and NFC tags", "trace/packing.md"),
+            new Area("partner", "Partners", "trace/trade.md"),
+            new Area("route", "Routes and shop orders", "integrate/connectors.md"),
+            new Area("site", "Sites", "trace/trade.md#sites"),
+            new Area("transport", "Transports", "trace/transports.md"),
+            new Area("dryrun", "Dry runs of files", "integrate/imports.md"),
+            new Area("alert", "Alerts", "protect/alerts.md"),
+            new Area("attachment", "Files", "customise/files.md"),
+            new Area("industry", "Industry packs", "customise/industry-packs.md"),
+            new Area("insight", "Numbers and search", "guide/console.md#goods-and-numbers"),
+            new Area("part", "Parts", "trace/parts.md"),
+            new Area("passport", "Passports", "trace/passports.md"),
+            new Area("purchasing", "Orders and returns of parts", "trace/parts.md#orders-and-suppliers"),
+            new Area("gate", "Receiving gate", "trace/gate.md"),
+            new Area("assembly", "Assembly and tracing", "trace/assembly.md"),
+            new Area("quality", "Quality and recalls", "trace/recalls.md"),
+            new Area("consumer", "Consumers and owners", "protect/consumer-page.md"),
+            new Area("care", "After sales", "protect/after-sales.md"),
+            new Area("cases", "Cases", "protect/cases.md"),
+            new Area("market", "Deliveries, lost goods and visits", "protect/market.md"),
+            new Area("work", "Work", "integrate/rest-api.md#events"),
+            new Area("webhook", "Webhooks", "integrate/webhooks.md"),
+            new Area("ownkey", "Own key", "protect/own-key.md"),
+            new Area("customer", "Licences, customers and domains", "operate/licences.md"),
+            new Area("people", "People", "operate/security.md#people"),
+            new Area("operator", "Operators", "guide/operator.md"));
+
+    /** The resources of one package, with the page of the manual that explains them. */
+    private record Area(String packageName, String title, String page) {
+        /** Begins with the words that {@code Api} declares for this title, if there are any. */
+        Tag describe(List<Tag> declared) {
+            String words = declared.stream()
+                    .filter(tag -> tag.getName().equals(title))
+                    .map(tag -> tag.getDescription() + " ")
+                    .findFirst()
+                    .orElse("");
+            return OASFactory.createTag().name(title).description(words + "[Manual](/manual/docs/" + page + ")");
+        }
+    }
 
     @Override
     public Parameter filterParameter(Parameter parameter) {
@@ -82,9 +95,8 @@ public final class DescriptionFilter implements OASFilter {
         components.setSchemas(new RecordSchemas(components.getSchemas(), classes).completed());
         ProblemResponses.define(components);
         defineCommonParts(components);
-        api.setTags(AREAS.stream()
-                .map(area -> OASFactory.createTag().name(area.getValue()))
-                .toList());
+        List<Tag> declared = api.getTags();
+        api.setTags(AREAS.stream().map(area -> area.describe(declared)).toList());
         classes.stream()
                 .filter(type -> type.isAnnotationPresent(Path.class))
                 .flatMap(RestOperation::of)
@@ -188,8 +200,8 @@ public final class DescriptionFilter implements OASFilter {
     private static String area(RestOperation operation) {
         String room = operation.method().getDeclaringClass().getPackageName();
         return AREAS.stream()
-                .filter(area -> room.endsWith("." + area.getKey()))
-                .map(Map.Entry::getValue)
+                .filter(area -> room.endsWith("." + area.packageName()))
+                .map(Area::title)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("DescriptionFilter has no title for " + room));
     }

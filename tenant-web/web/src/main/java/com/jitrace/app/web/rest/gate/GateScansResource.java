@@ -49,10 +49,13 @@ public class GateScansResource {
     @POST
     @NeedsScope(Scope.CAPTURE)
     @ScanLists.Checked
-    @Operation(
-            operationId = "scanAtGate",
-            summary = "Judge scanned parts",
-            description = "Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.")
+    @Operation(operationId = "scanAtGate", summary = "Judge scanned parts", description = """
+            Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.
+
+            Resending a scan with the same `id` returns the first response. `goodSample` is true if the part was \
+            measured as a sample from a case or pallet and passed. Its decision is still QUARANTINE with the reason \
+            IN_UNIT, because the unit is received only as a whole.\
+            """)
     public GateScansAnswer scan(
             @PathParam("gate") String gate, GateScansRequest request, @BeanParam AnswerLanguage language) {
         return new GateScansAnswer(scanning.scan(gate, request.all()).stream()

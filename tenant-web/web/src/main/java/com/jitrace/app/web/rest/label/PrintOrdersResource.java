@@ -152,7 +152,31 @@ public class PrintOrdersResource {
     @Path("{id}/archive")
     @Produces("*/*")
     @NeedsScope(Scope.CODES)
-    @Operation(operationId = "downloadPrintArchive", summary = "Download the labels, once")
+    @Operation(operationId = "downloadPrintArchive", summary = "Download the labels, once", description = """
+            | format | most labels in a file | in an order |
+            |---|---|---|
+            | PDF | 5,000 | 100,000 |
+            | ZPL | 100,000 | 1,000,000 |
+            | SVG, in inner ZIPs | 1,000 | 10,000 |
+            | CSV | 1,000,000 | 1,000,000 |
+
+            You can choose smaller files, such as one for each roll, up to 1,000 files. PDFs are split at full \
+            sheets. The ZIP also has `preview.svg`, `SHA256SUMS` for `sha256sum -c`, and `manifest.json`, which \
+            gives `name`, `count`, `sha256`, `first` and `last` for each of its `files`. The order's page shows the \
+            hash of the whole ZIP. Labels, files and manifest count items from 1; `first` and `last` in REST count \
+            from 0.
+
+            - **ZPL**: the first line stores logo and words in the printer as a black picture, so it needs no \
+            Chinese font. Each further line is one label. To resume after a restart of the printer, send the first \
+            line again. Match the design's resolution to the printer's.
+            - **PDF** has embedded fonts, black vector symbols and an RGB logo, without bleed or crop marks.
+            - **SVG** uses Liberation Sans or Arial and a Chinese font of the computer that opens it.
+            - **CSV** has `number`, `gtin`, `serial`, `digital_link`, `element_string`, `lot`, `expires` and \
+            `best_before`, and `inner_code` if the design has the hidden code. A cap's design adds `inner_link`, the \
+            content of its QR code. A lot that a spreadsheet would take for a formula, like `-7` or `A;-7`, [gets an \
+            apostrophe](/manual/docs/integrate/inputs.md#formulas-in-exported-csv); print such lots from another \
+            format.\
+            """)
     @APIResponse(responseCode = "200", description = "The ZIP", content = @Content(mediaType = "application/zip"))
     @APIResponse(responseCode = "422", ref = "Refused")
     public Response download(@PathParam("id") String id, @Context HttpServletRequest request) {

@@ -73,10 +73,29 @@ public class TagsResource {
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.CODES)
-    @Operation(
-            operationId = "askForTagFile",
-            summary = "Ask for an NFC set-up file",
-            description = "Another person must approve it. The file is downloaded like an export.")
+    @Operation(operationId = "askForTagFile", summary = "Ask for an NFC set-up file", description = """
+            Another person must approve it. The file is downloaded like an export.
+
+            **The set-up file has these columns**
+
+            | column | content |
+            |---|---|
+            | `item`, `serial` | the item's index from 0, and its printed code |
+            | `url` | its link, with zeros for the encrypted PICC data (`e`) and the MAC (`c`) |
+            | `picc_data_offset`, `mac_offset` | their places in the NDEF file; the MAC's input starts at the MAC |
+            | `ndef_file` | the content of file 02, in hex |
+            | `file_settings` | the data of `ChangeFileSettings` for that file, in hex |
+            | `key0` to `key4` | AES-128 keys: master, SDM file read, SDM meta read, and two unused ones |
+
+            The encoder writes the tag's file 02, sets that file's `file_settings`, and replaces all five keys, the \
+            master key last. The chip stays in AES mode. Its other mode (LRP), encrypted file data and the tamper \
+            loop are not supported.
+
+                key n = first 16 bytes of HMAC-SHA-256(K_tag, ASCII code ‖ " key " ‖ decimal n)
+
+            `K_tag` comes from the [batch's key](/manual/docs/spec/codes.md#keys), so the keys need no backup of \
+            their own.\
+            """)
     @APIResponseSchema(value = TagFileAsked.class, responseCode = "202")
     public Response ask(TagFileRequest request) {
         return switch (tagging.ask(new Selection.Range(request.batch(), request.first(), request.last()))) {

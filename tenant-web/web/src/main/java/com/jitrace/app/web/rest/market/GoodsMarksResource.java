@@ -23,7 +23,9 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
@@ -100,6 +102,9 @@ public class GoodsMarksResource {
             operationId = "markGoods",
             summary = "Mark goods as lost, stolen or testers",
             description = "NONE lifts the marks of the named goods. Consumers' pages follow at once.")
+    @RequestBody(content = @Content(example = """
+            {"mark": "STOLEN", "by": "DESPATCH", "goods": ["DN-80417"]}
+            """))
     @APIResponseSchema(value = GoodsMarkOutcome.class, responseCode = "200")
     public Response mark(GoodsMarkRequest request) {
         GoodsName goods = new GoodsName(

@@ -21,7 +21,9 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Test purchases and shop visits by people of the signed-in brand. */
@@ -87,6 +89,9 @@ public class VisitsResource {
     @POST
     @Consumes("application/json")
     @Operation(operationId = "recordVisit", summary = "Open a case for a test purchase or shop visit")
+    @RequestBody(content = @Content(example = """
+            {"seller": "Corner shop", "codes": ["7F3KQXSJM1BPHGQSPCDN"], "bought": true}
+            """))
     @APIResponseSchema(value = VisitAnswer.class, responseCode = "201")
     public Response record(VisitRequest request) {
         Optional<PlaceInput> where = request.where();

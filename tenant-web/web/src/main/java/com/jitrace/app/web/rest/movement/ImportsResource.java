@@ -78,10 +78,12 @@ public class ImportsResource {
     @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.CAPTURE)
     @BodyLimit(mebibytes = 10)
-    @Operation(
-            operationId = "readImport",
-            summary = "Make the dry run of a CSV or XLSX file",
-            description = "The names in the header identify the columns.")
+    @Operation(operationId = "readImport", summary = "Make the dry run of a CSV or XLSX file", description = """
+            The names in the header identify the columns.
+
+            `notes` explains how the file was read. In its errors, `row` counts from the header, and `line` is the \
+            row number that a spreadsheet shows.\
+            """)
     @APIResponse(
             responseCode = "201",
             description = "The dry run",

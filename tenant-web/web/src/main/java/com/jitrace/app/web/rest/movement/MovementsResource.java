@@ -45,7 +45,9 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Movements of items: each request becomes one command. */
@@ -87,6 +89,9 @@ public class MovementsResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @NeedsScope(Scope.CAPTURE)
     @Operation(operationId = "releaseGoods", summary = "Release goods for sale")
+    @RequestBody(content = @Content(example = """
+            {"batch": "7F3KQ", "first": 0, "last": 99, "lot": "L-224"}
+            """))
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response release(ReleaseRequest request, @BeanParam AnswerLanguage language) {
         movements.requireRightToRelease();
@@ -102,6 +107,10 @@ public class MovementsResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @NeedsScope(Scope.CAPTURE)
     @Operation(operationId = "shipGoods", summary = "Ship goods to a partner")
+    @RequestBody(content = @Content(example = """
+            {"unit": "340123450000000017", "to": "9c41d2a7b3e84f5a8c6d0e1f2a3b4c5d", "advice": {"order": "4500017",
+            "despatch": "80012345", "lines": [{"gtin": "09506000134352", "lot": "L-224", "quantity": 24}]}}
+            """))
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response ship(ShipmentRequest request, @BeanParam AnswerLanguage language) {
         return answers.of(
@@ -116,10 +125,16 @@ public class MovementsResource {
     @POST
     @Path("sales")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(
-            operationId = "sellGoods",
-            summary = "Sell goods",
-            description = "The region is required, because consumers see where an item was sold.")
+    @Operation(operationId = "sellGoods", summary = "Sell goods", description = """
+            The region is required, because consumers see where an item was sold.
+
+            `at` gives the time of the sale, as ISO 8601 or milliseconds since 1970, up to 71 hours ago. If two \
+            tills sell an item at the same moment, both may get 202. The chain then refuses one of the submissions \
+            with `STATE`.\
+            """)
+    @RequestBody(content = @Content(example = """
+            {"codes": ["7F3KQXSJM1BPHGQSPCDN"], "region": "DE-HH", "city": "Hamburg"}
+            """))
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response sell(
             SaleRequest request,
@@ -157,6 +172,9 @@ public class MovementsResource {
     @Path("returns")
     @NeedsScope(Scope.CAPTURE)
     @Operation(operationId = "returnGoods", summary = "Take back a sale")
+    @RequestBody(content = @Content(example = """
+            {"codes": ["7F3KQXSJM1BPHGQSPCDN"], "region": "DE-HH"}
+            """))
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response takeBack(ReturnRequest request, @BeanParam AnswerLanguage language) {
         return answers.of(
@@ -169,6 +187,9 @@ public class MovementsResource {
     @Path("packings")
     @NeedsScope(Scope.CAPTURE)
     @Operation(operationId = "packGoods", summary = "Pack goods into a case or pallet")
+    @RequestBody(content = @Content(example = """
+            {"batch": "7F3KQ", "first": 0, "last": 23, "sscc": "340123450000000017"}
+            """))
     @APIResponseSchema(value = PackingAnswer.class, responseCode = "202")
     public Response pack(PackingRequest request, @BeanParam AnswerLanguage language) {
         return packed(

@@ -55,7 +55,17 @@ public class PartnerMovementsResource {
     @POST
     @Path("partner-returns")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "returnFromPartner", summary = "Take goods back from a partner that records nothing")
+    @Operation(
+            operationId = "returnFromPartner",
+            summary = "Take goods back from a partner that records nothing",
+            description = """
+            - Goods of a partner that records its own steps are refused with `capture.partner-records`. An ordinary \
+            shipment of shipped goods stays refused, so a case that is scanned twice is noticed.
+            - On the chain, the brand orders the shipment (`ship` with `from`). For a return or a sale it ships to \
+            itself and receives; the consumer's page shows that as one step.
+            - Nothing can be taken off a pallet in transit, so such a case is taken back and packed anew under its \
+            old number. It stays in the pallet's list as an empty case.\
+            """)
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response takeBack(ReturnRequest request, @BeanParam AnswerLanguage language) {
         return record(

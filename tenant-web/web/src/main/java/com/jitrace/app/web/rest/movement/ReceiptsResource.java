@@ -28,6 +28,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 
 /** Receiving deliveries, with or without counting them. */
@@ -78,7 +79,14 @@ public class ReceiptsResource {
     @POST
     @Path("receipts")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "receiveGoods", summary = "Receive goods")
+    @Operation(operationId = "receiveGoods", summary = "Receive goods", description = """
+            With `"count":true`, the codes are a count of the delivery, and `despatch` names its despatch. Items in \
+            `damaged` and `missing` are reported to the sender. A case or pallet is received as a whole, and its \
+            uncounted items are reported too.\
+            """)
+    @RequestBody(content = @Content(example = """
+            {"unit": "340123450000000017", "region": "DE-HH", "city": "Hamburg"}
+            """))
     @APIResponse(responseCode = "202", content = @Content(schema = @Schema(implementation = ReceiptAnswer.class)))
     @APIResponse(
             responseCode = "200",

@@ -24,7 +24,9 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** The business steps of industry packs. */
@@ -70,7 +72,13 @@ public class StepsResource {
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(operationId = "recordPackStep", summary = "Record a business step of a pack")
+    @Operation(operationId = "recordPackStep", summary = "Record a business step of a pack", description = """
+            A partner of several brands with own steps is offered each under a name like `x@1f0c9a2e.test`, which \
+            works only for that brand's goods. The plain name always means the step of the goods' brand.\
+            """)
+    @RequestBody(content = @Content(example = """
+            {"codes": ["7F3KQXSJM1BPHGQSPCDN"], "step": "food.measure", "attributes": {"food.temperature": "4.5"}}
+            """))
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response record(MovementRequest.BusinessStepRequest request, @BeanParam AnswerLanguage language) {
         return answers.of(

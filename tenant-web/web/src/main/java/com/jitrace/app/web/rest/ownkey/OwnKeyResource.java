@@ -69,7 +69,10 @@ public class OwnKeyResource {
 
     @POST
     @Consumes("application/json")
-    @Operation(operationId = "setOwnKey", summary = "Register a key, or ask to replace it")
+    @Operation(operationId = "setOwnKey", summary = "Register a key, or ask to replace it", description = """
+            The proof is the key's signature over `jitrace/v1/possession`, a line feed, and `brand` from `GET \
+            /own-key`. Key and proof are base64.\
+            """)
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response set(OwnKeyRequest request) {
         return answer(changing.use(request.offered()));

@@ -69,7 +69,10 @@ public class SigningRequestsResource {
     @Path("{id}/signature")
     @Consumes("application/json")
     @NeedsScope(Scope.CODES)
-    @Operation(operationId = "signRequest", summary = "Send the key's signature")
+    @Operation(operationId = "signRequest", summary = "Send the key's signature", description = """
+            Sign the UTF-8 bytes of the request's `message`, after comparing it with your own records. Its \
+            submission is `WAITING` until then. A declined one is `REFUSED` with the reason `DECLINED`.\
+            """)
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response sign(@PathParam("id") String id, CountersignatureRequest request) {
         require(countersigning.sign(submission(id), request.notAfter(), request.signature()));

@@ -206,10 +206,12 @@ public class SuppliesResource {
     @Path("draws/{ref}/lists")
     @Produces({"text/csv", "application/json"})
     @NeedsScope(Scope.CODES)
-    @Operation(
-            operationId = "downloadDrawnCodes",
-            summary = "Download the codes of a draw as CSV",
-            description = "The manufacturer sees every download, and there can be five.")
+    @Operation(operationId = "downloadDrawnCodes", summary = "Download the codes of a draw as CSV", description = """
+            The manufacturer sees every download, and there can be five.
+
+            The list is never stored, so repeating the request with its `Idempotency-Key` counts as another \
+            download.\
+            """)
     @APIResponse(
             responseCode = "200",
             description = "The columns item, gtin, code and link",

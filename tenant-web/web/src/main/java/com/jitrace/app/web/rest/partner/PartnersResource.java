@@ -180,7 +180,9 @@ public class PartnersResource {
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
     @NeedsScope(Scope.PARTNERS)
-    @Operation(operationId = "authorisePartner", summary = "Authorise a partner")
+    @Operation(operationId = "authorisePartner", summary = "Authorise a partner", description = """
+            `regions` takes ISO 3166 codes, and `territory` narrows them to cities or counties.\
+            """)
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response authorise(@PathParam("party") String party, AuthorisationRequest request) {
         if (!partners.isPartner(user.required().organisation(), party)) {

@@ -207,11 +207,14 @@ public class TiersResource {
     @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
     @NeedsScope(Scope.PARTNERS)
     @BodyLimit(mebibytes = 10)
-    @Operation(
-            operationId = "importPartners",
-            summary = "Admit partners from CSV or XLSX",
-            description =
-                    "The columns are name, login, kind, places, days and admits, and for a brand partner number, contact, phone, address and salesperson. The only id in the answer is that of the job.")
+    @Operation(operationId = "importPartners", summary = "Admit partners from CSV or XLSX", description = """
+            The columns are name, login, kind, places, days and admits, and for a brand partner number, contact, \
+            phone, address and salesperson. The only id in the answer is that of the job.
+
+            Kind, login and admits count only for new partners. A revoked authorisation is not renewed. A brand with \
+            its own key countersigns once for up to 400 new or renewed authorisations, and once for each move to \
+            another province.\
+            """)
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response take(
             @Parameter(description = UNDER) @QueryParam("under") @DefaultValue("") String under,

@@ -39,7 +39,13 @@ public class DppsResource {
     private ReadingPassports reading;
 
     @GET
-    @Operation(operationId = "readDPPById", summary = "Read a passport")
+    @Operation(operationId = "readDPPById", summary = "Read a passport", description = """
+            In passport requests, `{id}` is a percent-encoded link, a GTIN or a code. `?representation=full` returns \
+            the expanded format. A pack can add [other formats](/manual/docs/customise/packs/battery.md#forms), \
+            which work while it is installed. The brand can get any format, including all non-public fields, from \
+            `GET /passports/document`. Requests for unknown codes count towards the limit on guessing codes, as on \
+            the consumer's page.\
+            """)
     @APIResponse(
             responseCode = "200",
             description = "The passport",

@@ -47,6 +47,7 @@ import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.jspecify.annotations.Nullable;
@@ -228,7 +229,12 @@ public class PassportsResource {
     @Operation(
             operationId = "getPassportDocument",
             summary = "Get a passport with all closed fields",
-            description = "With versions that are not final yet.")
+            description = """
+            With versions that are not final yet.
+
+            For a battery, `representation` can be `openepcis`, `batterypass-1.3`, or `batterypass-1.2-` followed by \
+            `general`, `labels`, `carbon`, `materials`, `circularity`, `due-diligence` or `performance`.\
+            """)
     @APIResponse(
             responseCode = "200",
             description = "The passport",
@@ -248,7 +254,18 @@ public class PassportsResource {
     @Consumes("application/json")
     @NeedsScope(Scope.CATALOGUE)
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @Operation(operationId = "writePassport", summary = "Write a passport's next version")
+    @Operation(operationId = "writePassport", summary = "Write a passport's next version", description = """
+            - An omitted field keeps its value, and an empty one is cleared. `GET /passports/fields` lists the \
+            fields.
+            - Values that do not fit together stop a form or a draft. A request or a file gets a note, because it \
+            may change them one after the other. A value 100 times beyond its bounds is always refused, such as 500 \
+            kWh for 14 Ah at 36 V.
+            - `"archived": true` (*End this passport*) ends the passport of that model, lot or item. It stays \
+            readable, but cannot be changed until you undo this.\
+            """)
+    @RequestBody(content = @Content(example = """
+            {"subject": "04012345000016", "values": {"category": "LMTBattery", "mass": "3.9"}}
+            """))
     @APIResponseSchema(value = PassportsWritten.class, responseCode = "202")
     @APIResponse(
             responseCode = "200",
@@ -268,11 +285,16 @@ public class PassportsResource {
     @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK, "application/ld+json", "application/json"})
     @NeedsScope(Scope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
-    @Operation(
-            operationId = "importPassports",
-            summary = "Import passports from CSV, XLSX or JSON",
-            description =
-                    "A table has the columns gtin, lot, code and the fields' ids. JSON is one passport of EN 18223.")
+    @Operation(operationId = "importPassports", summary = "Import passports from CSV, XLSX or JSON", description = """
+            A table has the columns gtin, lot, code and the fields' ids. JSON is one passport of EN 18223.
+
+            - **CSV or XLSX**: a header may also be a field's label. An empty cell changes nothing. A row without a \
+            code or serial applies to its whole lot or model, with a note.
+            - **JSON**: one passport of up to 2 MiB in either form of EN 18223, or as JSON-LD. `?subject=` replaces \
+            the document's identifier. If a value has translations, the English one is used. Values that match no \
+            field are skipped, and the response lists up to 300 of them. kW, Wh, g, mAh and mΩ are converted; any \
+            other unit must match the field's.\
+            """)
     @APIResponseSchema(value = PassportsWritten.class, responseCode = "202")
     @APIResponse(
             responseCode = "200",

@@ -27,7 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Recalls of the signed-in brand. A recall or its lifting is requested here, and another administrator decides. */
@@ -149,7 +151,14 @@ public class RecallsResource {
     }
 
     @POST
-    @Operation(operationId = "requestRecall", summary = "Ask for a recall")
+    @Operation(operationId = "requestRecall", summary = "Ask for a recall", description = """
+            The answer is an `approval`, which another administrator must decide. `lot` selects the lots with that \
+            number across all products; add `product` to select only one product's. `unit` also covers items that \
+            have since left the unit.\
+            """)
+    @RequestBody(content = @Content(example = """
+            {"lot": "L-224", "reason": "The seal may leak.", "remedy": "Return it to the shop for a refund."}
+            """))
     @APIResponseSchema(value = RecallAnswer.class, responseCode = "202")
     public Response recall(RecallRequest request) {
         RecallNotice notice = request.notice(request.translations().orElse(List.of()));

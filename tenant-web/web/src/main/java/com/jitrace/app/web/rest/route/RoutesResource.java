@@ -28,7 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** The routes of the signed-in administrator's organisation. */
@@ -112,6 +114,10 @@ public class RoutesResource {
             operationId = "writeRoute",
             summary = "Add or change a route",
             description = "It needs the scope ALL, because it gives the route the rights of another key.")
+    @RequestBody(content = @Content(example = """
+            {"name": "ERP", "connector": "tryton", "place": "HTTP", "everyMinutes": 5,
+            "settings": {"address": "https://erp.example.com/main", "login": "jitrace", "password": "secret"}}
+            """))
     @APIResponseSchema(value = SavedRoute.class, responseCode = "200")
     public Response write(RouteRequest route) {
         RouteForm form = new RouteForm(
@@ -172,7 +178,23 @@ public class RoutesResource {
     @GET
     @Path("{id}/receipts")
     @NeedsScope(Scope.EXCHANGE)
-    @Operation(operationId = "listRouteReceipts", summary = "List a route's receipts, the newest first")
+    @Operation(
+            operationId = "listRouteReceipts",
+            summary = "List a route's receipts, the newest first",
+            description = """
+            | state | meaning |
+            |---|---|
+            | `PENDING` | The document passed its checks and is waiting for the chain. |
+            | `RECORDED` | It is final on the chain. The receipt lists anything that was skipped, and the warnings \
+            of packs and EPCIS. |
+            | `ACCEPTED` | It is an order, and now appears under *Shop orders*. |
+            | `WAITING` | Some of its EPCIS events [wait](/manual/docs/integrate/epcis.md#events-that-wait). The \
+            receipt counts them, and follows them at each run. |
+            | `SKIPPED` | It contains no goods with codes, or is an order that needs no packing. |
+            | `FAILED` | The receipt lists the errors; for a table, with line, column and value. |
+            | `QUEUED` | The next run will take it. |
+            | `SENT` | An outgoing file was delivered. |\
+            """)
     @APIResponseSchema(value = RouteReceiptAnswer[].class, responseCode = "200")
     public Response receipts(@PathParam("id") String id, @BeanParam Slice slice) {
         found(managing.find(id).isPresent());

@@ -23,6 +23,8 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Sales and returns at the caller's own shop. */
@@ -41,6 +43,9 @@ public class TillResource {
     @Path("sales")
     @NeedsScope(Scope.CAPTURE)
     @Operation(operationId = "sellAtShop", summary = "Sell at the caller's shop")
+    @RequestBody(content = @Content(example = """
+            {"codes": ["7F3KQXSJM1BPHGQSPCDN"]}
+            """))
     @APIResponseSchema(value = Submitted.class, responseCode = "202")
     public Response sell(
             TillRequest request,

@@ -36,8 +36,10 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Transports, for their sender, receiver, brand and forwarder. */
@@ -193,10 +195,21 @@ public class TransportsResource {
     @POST
     @Consumes("application/json")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(
-            operationId = "openTransport",
-            summary = "Put shipments into a transport",
-            description = "Each pair of sender and receiver gets one.")
+    @Operation(operationId = "openTransport", summary = "Put shipments into a transport", description = """
+            Each pair of sender and receiver gets one.
+
+            | field | meaning |
+            |---|---|
+            | `to`, `despatch`, `shipments` | which shipments: all to a party, those of a \
+            [despatch](/manual/docs/trace/despatches.md), or ids from `GET /transports/shipments` |
+            | `forwarder` | a partner's party, usually of the kind *Forwarder*; it can then add waypoints and make \
+            the driver's link |
+            | `forwarderName` | the name of a forwarder that is no partner |
+            | `byAir` | part of the way is flown, or by high-speed train |\
+            """)
+    @RequestBody(content = @Content(example = """
+            {"despatch": "80012345", "forwarderName": "Nordfracht", "trackingNumber": "TR-4711"}
+            """))
     @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
     public Response open(TransportRequest request) {
         if (request.to().isEmpty()
@@ -272,10 +285,30 @@ public class TransportsResource {
     @Path("{id}/waypoints")
     @Consumes("application/json")
     @NeedsScope(Scope.CAPTURE)
-    @Operation(
-            operationId = "addWaypoints",
-            summary = "Add positions",
-            description = "Good points are stored even if others are refused.")
+    @Operation(operationId = "addWaypoints", summary = "Add positions", description = """
+            Good points are stored even if others are refused.
+
+            Positions are WGS 84. For a Chinese tracker, add `"datum": "GCJ02"` to the request or to a point; it is \
+            converted on arrival. The time may also be called `timestamp`; without an offset it is UTC. One point of \
+            a request may lack it, and then counts as taken now.
+
+            A bad point is refused, and the others of its request are stored:
+
+            | code | cause |
+            |---|---|
+            | `waypoint.range`, `waypoint.no-fix` | the position is not on the earth, or is 0, 0 |
+            | `waypoint.no-position`, `waypoint.time-form` | its position or time cannot be read |
+            | `waypoint.no-time` | several points of the request have no time |
+            | `waypoint.datum` | its coordinate system is neither WGS 84 nor GCJ-02 |
+            | `waypoint.accuracy` | it is less exact than 10 km |
+            | `waypoint.future`, `waypoint.early` | its time is over 5 minutes ahead, or over 12 hours before the \
+            shipment |
+            | `transport.ended` | it was taken after the end, or came too late |\
+            """)
+    @RequestBody(content = @Content(example = """
+            {"points": [{"latitude": 52.3759, "longitude": 9.732, "accuracy": 15,
+            "at": "2027-03-02T14:05:00+01:00"}]}
+            """))
     @APIResponseSchema(value = WaypointsAdded.class, responseCode = "200")
     public Response add(
             @PathParam("id") String id,

@@ -34,8 +34,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.jspecify.annotations.Nullable;
 
@@ -121,6 +123,9 @@ public class WebhooksResource {
     @Consumes("application/json")
     @NeedsScope(Scope.EXCHANGE)
     @Operation(operationId = "addWebhook", summary = "Add a webhook")
+    @RequestBody(content = @Content(example = """
+            {"url": "https://erp.example.com/hooks", "types": ["alert.raised", "despatch.*"]}
+            """))
     @APIResponseSchema(value = WebhookSecret.class, responseCode = "201")
     public Response add(WebhookRequest request) {
         ManagingWebhooks.Outcome outcome = request.format()

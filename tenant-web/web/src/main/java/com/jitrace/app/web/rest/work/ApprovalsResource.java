@@ -21,7 +21,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 
 /** Requests under the two-person rule that the signed-in user made or can decide. */
@@ -103,6 +105,9 @@ public class ApprovalsResource {
             summary = "Approve or decline a request",
             description =
                     "Not for the person who made it. An approved request is executed at once, or becomes a job or a submission, as outcome tells.")
+    @RequestBody(content = @Content(example = """
+            {"approve": true}
+            """))
     @APIResponseSchema(value = ApprovalAnswer.class, responseCode = "200")
     public Response decide(@PathParam("id") String id, ApprovalDecision decision) {
         return answer(twoPersons.decide(id, decision.approve()));
