@@ -15,9 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The page about resolver rules must have every rule, and name only tests that exist. */
+/** The table of resolver rules must have every rule, and name only tests that exist. */
 class ResolverRulesTest {
-    private static final Path PAGE = Path.of("../../docs/spec/resolver.md");
+    private static final Path RULES = Path.of("src/test/resources/resolver-rules.txt");
     private static final Path SUITE = OutsideData.path("conformance/gs1+GS1DL-resolver-testsuite");
     private static final Pattern NAMED = Pattern.compile("`([a-z][A-Za-z0-9]+)`");
     private static final List<Path> TESTS = List.of(
@@ -66,7 +66,7 @@ class ResolverRulesTest {
     /** Rule → its row. */
     private static Map<String, String> rows() throws IOException {
         Map<String, String> rows = new LinkedHashMap<>();
-        Files.readAllLines(PAGE).stream()
+        Files.readAllLines(RULES).stream()
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| rule "))
                 .forEach(line -> rows.put(line.split("\\|")[1].strip(), line));
         return rows;
