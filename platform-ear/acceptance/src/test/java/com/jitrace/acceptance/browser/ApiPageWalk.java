@@ -29,5 +29,9 @@ record ApiPageWalk(FreshBrand site) {
         assertThat(status).hasText("200");
         assertThat(call.locator(".live-responses-table")).containsText("receivers");
         Screenshots.ofPage(page, "api-page");
+
+        page.getByLabel("Search the calls").fill("post lift recall");
+        assertThat(page.locator(".opblock [data-path='/api/v1/recalls/lifts']")).isVisible();
+        assertThat(call).hasCount(0);
     }
 }

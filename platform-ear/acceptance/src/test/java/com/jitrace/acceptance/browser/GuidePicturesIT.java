@@ -35,6 +35,7 @@ class GuidePicturesIT {
     private static final List<Shot> SHOTS = List.of(
             new Shot("brand-overview", "brand-admin", "home"),
             new Shot("brand-products", "brand-admin", "products"),
+            new Shot("brand-packs", "brand-admin", "packs"),
             new Shot("brand-codes", "brand-admin", "codes"),
             new Shot("brand-goods", "brand-admin", "goods"),
             new Shot("brand-recalls", "brand-admin", "recalls"),
