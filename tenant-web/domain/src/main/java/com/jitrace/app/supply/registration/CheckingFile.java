@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.table.DecimalMark;
 import com.jitrace.app.table.FieldFault;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ final class CheckingFile {
     private final Map<String, Code> codes;
     private final FileArchive archive;
     private final String columns;
+    private final DecimalMark decimalMark;
     private final Map<String, Integer> firstRow = new HashMap<>();
     private final List<Good> good = new ArrayList<>();
     private final List<FieldFault> faults = new ArrayList<>();
@@ -42,6 +44,7 @@ final class CheckingFile {
         this.codes = codes;
         this.file = file;
         this.columns = String.join(",", file.header());
+        this.decimalMark = DecimalMark.of(file.table());
         this.assignment = assignment;
         this.located = located;
     }
@@ -82,7 +85,11 @@ final class CheckingFile {
                 }
             }
         }
-        RecordCheck.Result result = new RecordCheck(assignment.get(), number)
+        RecordCheck.Result result = new RecordCheck(
+                        assignment.get().specification().specification(),
+                        assignment.get().product(),
+                        number,
+                        decimalMark)
                 .check(item.get().ref() + "/" + item.get().index(), typed);
         faults.addAll(result.faults());
         result.record()

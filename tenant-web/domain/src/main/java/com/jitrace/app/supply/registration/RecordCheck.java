@@ -7,6 +7,7 @@ import com.jitrace.app.supply.specification.Measured;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationDocument;
+import com.jitrace.app.table.DecimalMark;
 import com.jitrace.app.table.FieldFault;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,6 +41,7 @@ final class RecordCheck {
     private final String hash;
     private final String product;
     private final int row;
+    private final DecimalMark decimalMark;
     private final List<FieldFault> faults = new ArrayList<>();
 
     RecordCheck(Assignment assignment, int row) {
@@ -47,6 +49,11 @@ final class RecordCheck {
     }
 
     RecordCheck(Specification specification, String product, int row) {
+        this(specification, product, row, DecimalMark.POINT_OR_UNKNOWN);
+    }
+
+    RecordCheck(Specification specification, String product, int row, DecimalMark decimalMark) {
+        this.decimalMark = decimalMark;
         this.specification = specification;
         this.hash = specification.hash();
         this.product = product;
@@ -67,7 +74,13 @@ final class RecordCheck {
     }
 
     Result check(String subject, Typed typed, String lot) {
-        Measured measured = measured(TypedValues.asSpecified(specification, typed.values()));
+        Map<String, Cell> values = TypedValues.asSpecified(specification, typed.values());
+        if (decimalMark == DecimalMark.COMMA) {
+            values.replaceAll((name, cell) -> characteristic(name)
+                    .map(one -> TypedValues.withoutThousandsPoint(one, cell))
+                    .orElse(cell));
+        }
+        Measured measured = measured(values);
         if (lot.length() > PartRecord.SERIAL_CHARACTERS_MAX) {
             fault("lot", lot, RecordProblem.SERIAL_LONG);
         }

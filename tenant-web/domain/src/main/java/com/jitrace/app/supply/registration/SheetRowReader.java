@@ -5,6 +5,7 @@ import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.table.DecimalMark;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.text.Sentence;
@@ -25,8 +26,9 @@ record SheetRowReader(FileCheck check, SheetTarget target, FileArchive archive) 
     List<SheetRow> read() {
         Map<Object, Integer> firstLines = new HashMap<>();
         List<SheetRow> rows = new ArrayList<>();
+        DecimalMark decimalMark = DecimalMark.of(check.file().table());
         for (FieldRow row : check.wholeRows()) {
-            Optional<SheetRow> read = read(row);
+            Optional<SheetRow> read = read(row, decimalMark);
             read.map(one -> firstLines.putIfAbsent(
                             one.mark().<Object>map(mark -> mark).orElse(one.key()), row.line()))
                     .ifPresent(first -> check.fault(row.fault(
@@ -38,7 +40,7 @@ record SheetRowReader(FileCheck check, SheetTarget target, FileArchive archive) 
         return rows;
     }
 
-    private Optional<SheetRow> read(FieldRow row) {
+    private Optional<SheetRow> read(FieldRow row, DecimalMark decimalMark) {
         String serial = row.text(SheetColumns.SERIAL);
         if (serial.isEmpty() && (target.allotment().hasMarks() || lot(row).isEmpty())) {
             check.fault(row.fault(
@@ -52,7 +54,7 @@ record SheetRowReader(FileCheck check, SheetTarget target, FileArchive archive) 
         Map<String, RecordCheck.Cell> values = new LinkedHashMap<>();
         target.specification().characteristics().forEach(one -> values.put(one.name(), SheetColumns.cell(row, one)));
         RecordCheck.Result result = new RecordCheck(
-                        target.specification(), target.part().id(), row.line())
+                        target.specification(), target.part().id(), row.line(), decimalMark)
                 .check(
                         NO_ITEM,
                         new RecordCheck.Typed(

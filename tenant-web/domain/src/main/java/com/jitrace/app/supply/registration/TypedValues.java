@@ -58,6 +58,18 @@ final class TypedValues {
         return values;
     }
 
+    /** For a file with decimal commas: "1.250" is 1250 there, if that is near the nominal value. */
+    static RecordCheck.Cell withoutThousandsPoint(Characteristic characteristic, RecordCheck.Cell cell) {
+        return characteristic.target() instanceof NominalValue.Number target
+                ? WrittenNumber.meanings(cell.text(), "").stream()
+                        .skip(1)
+                        .filter(number -> isNear(number.abs(), target.nominal().abs()))
+                        .findFirst()
+                        .map(number -> new RecordCheck.Cell(number.toPlainString(), cell.unit()))
+                        .orElse(cell)
+                : cell;
+    }
+
     private static Optional<Characteristic> named(Specification specification, String name) {
         List<Characteristic> alike = specification.characteristics().stream()
                 .filter(one -> one.name().equalsIgnoreCase(name))

@@ -1,0 +1,88 @@
+package com.jitrace.app.web.rest.importing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.rest.TestFoundry;
+import com.jitrace.app.web.rest.TestSupply;
+import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.TestBrand;
+import com.jitrace.app.web.testing.TestPartner;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Suppliers' sheets and part records as measuring rooms write them, judged by what is stored. */
+class MeasurementFilesIT {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final TestBrand BRAND = TestBrand.fresh("Measured");
+    private static final TestPartner MAKER = BRAND.newPartner("Weigher");
+    private static final Pattern VALUE = Pattern.compile("\"value\":\"([^\"]+)\"");
+    private static final Body MASS = Body.of("name", "mass")
+            .and("nominal", "1250")
+            .and("lower", "-100")
+            .and("upper", "100")
+            .and("unit", "g");
+
+    private final TestFoundry foundry = TestFoundry.listed(BRAND, false, "PIECE");
+
+    @Test
+    void aPointSeparatesThousandsOnlyInAFileWithDecimalCommas() {
+        specifyMass(foundry.part());
+        assertThat(enter("serial;mass", "A1;1.234,5", "A2;1.250")).containsExactly("1234.5", "1250");
+        assertThat(enter("serial;mass", "B1;1234.5", "B2;1.250")).containsExactly("1234.5", "1.250");
+        assertThat(enter("serial;mass", "C1;1234,5", "C2;12.500")).containsExactly("1234.5", "12.500");
+
+        TestSupply supply = TestSupply.drawn(BRAND, MAKER, 2);
+        specifyMass(supply.parts().product());
+        assertThat(register(supply, "code;mass [g]", "1234,5", "1.250")).containsExactly("1234.5", "1250");
+    }
+
+    private static void specifyMass(String part) {
+        BRAND.admin
+                .post("parts/" + part, Body.of("tracing", "PIECE").and("characteristics", List.of(MASS)))
+                .expect(200);
+        APPLICATION.settleAndPublish();
+    }
+
+    private List<String> enter(String... lines) {
+        String batch =
+                foundry.send(lines).expect(200).object().getJsonArray("ids").getString(0);
+        return stored(batch).toList();
+    }
+
+    private static List<String> register(TestSupply supply, String header, String first, String second) {
+        String id = MAKER.supplier
+                .csv(
+                        "partrecords/imports",
+                        header,
+                        supply.parts().code(0) + ";" + first,
+                        supply.parts().code(1) + ";" + second)
+                .expect(201)
+                .object()
+                .getString("id");
+        MAKER.supplier
+                .post("partrecords/imports/" + id + "/commits", Body.EMPTY.in(TestPartner.REGION))
+                .expect(202);
+        APPLICATION.settleAndPublish();
+        MAKER.delivers(supply.parts().all());
+        return stored(supply.parts().ref()).toList();
+    }
+
+    /** The value of each of a batch's first two parts. */
+    private static Stream<String> stored(String batch) {
+        APPLICATION.settleAndPublish();
+        return IntStream.range(0, 2)
+                .mapToObj(index -> BRAND.admin
+                        .get("partrecords/" + batch + "/" + index)
+                        .expect(200)
+                        .text())
+                .map(record -> VALUE.matcher(record)
+                        .results()
+                        .findFirst()
+                        .map(value -> value.group(1))
+                        .orElse(record));
+    }
+}
