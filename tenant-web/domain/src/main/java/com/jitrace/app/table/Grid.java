@@ -204,7 +204,7 @@ final class Grid {
                 notes);
     }
 
-    /** Totals, footers, and the header and titles that a report repeats on each page. */
+    /** Totals, footers, a line below the header, and the header and titles that a report repeats on each page. */
     private void dropReportRows(int head) {
         List<Integer> dropped = new ArrayList<>();
         int kept = head + 1;
@@ -215,7 +215,8 @@ final class Grid {
             boolean total = ReportRows.isTotal(row, rows.get(kept - 1), at == rows.size() - 1);
             boolean ofReport =
                     (total || ReportRows.isFooter(row, belowTotal)) && !ReportRows.isFullOfData(row, rows.get(head));
-            if ((ofReport || repeatsHead(row, head)) && !hasKey(row)) {
+            boolean underlines = at == head + 1 && row.stream().allMatch(ReportRows::isFiller);
+            if ((ofReport || underlines || repeatsHead(row, head)) && !hasKey(row)) {
                 dropped.add(lines.get(at));
                 belowTotal |= total;
                 onlyTotals &= total;

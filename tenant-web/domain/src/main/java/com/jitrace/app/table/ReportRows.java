@@ -31,7 +31,14 @@ public final class ReportRows {
 
     private static final Pattern CAPTION = Pattern.compile("\\p{L}[\\p{L}\\p{Z}]{1,24}[:：](?!/).*");
 
+    private static final Pattern FILLER = Pattern.compile("[-–—－/]*");
+
     private ReportRows() {}
+
+    /** Whether a cell is empty, or has only a stroke or a line. */
+    static boolean isFiller(String cell) {
+        return FILLER.matcher(cell).matches();
+    }
 
     /** @param above the row before it */
     static boolean isTotal(List<String> row, List<String> above, boolean isLast) {

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReportRowsTest {
     private static final TableKind KIND =
@@ -35,5 +36,13 @@ class ReportRowsTest {
                         .getBytes(StandardCharsets.UTF_8));
 
         assertThat(table.lines()).isEqualTo(kept ? List.of(3, 4, 5) : List.of(3, 5));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"----,----,-----", "-,,-"})
+    void aLineBelowTheHeaderIsLeftOut(String line) throws UnreadableTable {
+        Table table = KIND.read(("name,city,staff\n" + line + "\nA,Bonn,1").getBytes(StandardCharsets.UTF_8));
+
+        assertThat(table.lines()).containsExactly(3);
     }
 }

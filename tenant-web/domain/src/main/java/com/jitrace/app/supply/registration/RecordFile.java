@@ -7,6 +7,7 @@ import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.Header;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.UnitsRow;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Translated;
@@ -63,7 +64,7 @@ record RecordFile(Table table) {
                     && LabelText.code(cell).isPresent());
 
     static RecordFile read(byte[] bytes) throws UnreadableTable {
-        Table table = KIND.read(bytes);
+        Table table = UnitsRow.intoHeader(KIND.read(bytes));
         Table named = table.withHeader(names(table.header()));
         if (named.header().contains("code") || table.rows().isEmpty()) {
             return of(named);

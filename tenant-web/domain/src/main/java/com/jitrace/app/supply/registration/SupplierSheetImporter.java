@@ -13,6 +13,7 @@ import com.jitrace.app.table.Header;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
+import com.jitrace.app.table.UnitsRow;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -73,8 +74,8 @@ public class SupplierSheetImporter implements Importer {
 
     @Override
     public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
-        return TableKind.of(RecordFile.ROWS_MAX, SheetColumns.fields(target(options)))
-                .read(bytes);
+        return UnitsRow.intoHeader(TableKind.of(RecordFile.ROWS_MAX, SheetColumns.fields(target(options)))
+                .read(bytes));
     }
 
     @Override

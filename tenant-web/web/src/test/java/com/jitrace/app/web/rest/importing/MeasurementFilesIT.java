@@ -40,6 +40,17 @@ class MeasurementFilesIT {
         assertThat(register(supply, "code;mass [g]", "1234,5", "1.250")).containsExactly("1234.5", "1250");
     }
 
+    @Test
+    void unitsCanHaveARowBelowTheHeader() {
+        assertThat(enter("serial;wall", "单位;(mm)", "A1;12.5", "A2;12")).containsExactly("12.5", "12");
+        assertThat(foundry.send("serial;wall", "-;cm", "B1;12").faults()).containsExactly("WRONG_UNIT");
+        foundry.send("serial;wall [mm]", ";cm", "B1;12").expect(422);
+        assertThat(enter("serial;wall", "C;open", "C2;12")).containsExactly("open", "12");
+
+        assertThat(register(TestSupply.drawn(BRAND, MAKER, 2), "code;length\n;mm", "10.05", "10"))
+                .containsExactly("10.05", "10");
+    }
+
     private static void specifyMass(String part) {
         BRAND.admin
                 .post("parts/" + part, Body.of("tracing", "PIECE").and("characteristics", List.of(MASS)))
