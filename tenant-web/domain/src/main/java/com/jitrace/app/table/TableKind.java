@@ -34,10 +34,14 @@ public record TableKind(
         if (bytes.length > bytesMax) {
             throw tooLarge();
         }
+        return DocumentHeads.repeat(grid(bytes).table());
+    }
+
+    private Grid grid(byte[] bytes) throws UnreadableTable {
         if (BinaryWorkbook.looksLike(bytes)) {
-            return BinaryWorkbook.read(bytes, this).table();
+            return BinaryWorkbook.read(bytes, this);
         }
-        return (Spreadsheet.looksLike(bytes) ? Spreadsheet.read(bytes, this) : SeparatedText.read(bytes, this)).table();
+        return Spreadsheet.looksLike(bytes) ? Spreadsheet.read(bytes, this) : SeparatedText.read(bytes, this);
     }
 
     public UnreadableTable tooLarge() {

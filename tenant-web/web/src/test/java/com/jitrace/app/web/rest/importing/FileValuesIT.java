@@ -291,6 +291,20 @@ class FileValuesIT {
     }
 
     @Test
+    void aDocumentIsVoidInAllItsRowsThoughOnlyTheFirstSaysSo() {
+        Batch tea = BRAND.issued(BRAND.product("Tea"), 4);
+        String[] file = {
+            "单据编号,作废状态,序列号", "RK1,已作废," + tea.code(0), ",," + tea.code(1), "RK2,未作废," + tea.code(2), ",," + tea.code(3)
+        };
+
+        ADMIN.record(
+                "imports/" + ADMIN.csv("imports?act=release", file).object().getString("id") + "/commits",
+                Body.of("leaveOut", true));
+        assertThat(IntStream.range(0, 4).filter(item -> tea.acts(item).contains("release")))
+                .containsExactly(2, 3);
+    }
+
+    @Test
     void anAdoptedSerialIsFoundAsPeopleAndScannersWriteIt() {
         String other = BRAND.gtin("Toaster");
         adopt(gtin, "AB100", "AB101", "AB102", "AB103", "X/7");
