@@ -39,10 +39,7 @@ final class BootCommands {
                 // a lot or serial of GS1 may hold a slash
                 "set " + HTTP + "encoded-slash-enabled=true",
                 "set " + HTTP + "trace-enabled=false",
-                "set " + HTTP + "comet-support-enabled=false",
-                "set configs.config.server-config.microprofile-metrics-configuration.enabled=false",
-                // the application serves the description that its build made; Payara's own loses required fields
-                "set-openapi-configuration --enabled=false"));
+                "set " + HTTP + "comet-support-enabled=false"));
         commands.addAll(pool("jitrace", External.FIRST));
         furtherServers.forEach(server -> commands.addAll(pool("jitrace-" + server.number(), server.number())));
         return commands;

@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 record UnpackedServer(Path root) {
     private static final int UNPACKS_WITHIN_SECONDS = 120;
     private static final String BOOT_JAR = "launch-micro.jar";
+    private static final String METRICS_ELEMENT =
+            "<microprofile-metrics-configuration></microprofile-metrics-configuration>";
     private static final String MAIN_FILE = ServerMain.class.getName().replace('.', '/') + ".class";
 
     /** Parts beyond the Jakarta EE platform that nothing here uses. Each would examine all beans or classes at each start, or start a service. The JWT module must stay: it enforces {@code @RolesAllowed} on the resources of packs. */
@@ -46,6 +48,11 @@ record UnpackedServer(Path root) {
             "cdi-auth-roles.jar",
             "realm-stores.jar",
             "microprofile-telemetry.jar",
+            // the application serves the description that its build made; Payara's own loses required fields
+            "microprofile-openapi.jar",
+            "microprofile-metrics.jar",
+            "healthcheck-metrics.jar",
+            "web-sse.jar",
             "payara-jsr107.jar",
             "security-connector-oauth2-client.jar",
             "security-connector-oidc-client.jar",
@@ -114,6 +121,9 @@ record UnpackedServer(Path root) {
         for (String jar : UNUSED) {
             Files.delete(server.resolve("runtime").resolve(jar));
         }
+        // without its module, the server would log this element as a severe fault
+        Path domain = server.resolve("config/domain.xml");
+        Files.writeString(domain, Files.readString(domain).replace(METRICS_ELEMENT, ""));
         try (FileSystem bootJar = FileSystems.newFileSystem(server.resolve(BOOT_JAR))) {
             Path main = bootJar.getPath(MAIN_FILE);
             Files.createDirectories(main.getParent());
