@@ -5,10 +5,12 @@ import com.jitrace.launcher.process.Deadline;
 import com.jitrace.launcher.process.Identity;
 import com.jitrace.launcher.trouble.CannotStart;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -43,6 +46,7 @@ public final class DataFolder implements AutoCloseable {
     private final Path root;
     private final FileChannel channel;
     private final List<Child> children = new ArrayList<>();
+    private CompletableFuture<Void> oldTmpDeleted = CompletableFuture.completedFuture(null);
     private boolean stopping;
 
     private DataFolder(Path root, FileChannel channel) {
@@ -168,8 +172,26 @@ public final class DataFolder implements AutoCloseable {
     }
 
     private void emptyTmp() throws IOException {
-        delete(tmp());
+        Path old = root.resolve("run/old-tmp");
+        delete(old);
+        try {
+            Files.move(tmp(), old, StandardCopyOption.ATOMIC_MOVE);
+        } catch (AtomicMoveNotSupportedException e) {
+            // run is on another file system
+            delete(tmp());
+        }
         createPrivate(tmp());
+        // the thousands of files of the last start would delay this one by half a second
+        oldTmpDeleted = CompletableFuture.runAsync(() -> deleteOrWarn(old));
+    }
+
+    private static void deleteOrWarn(Path folder) {
+        try {
+            delete(folder);
+        } catch (IOException e) {
+            System.getLogger(DataFolder.class.getName())
+                    .log(Level.WARNING, "{0} could not be deleted: {1}", folder, reason(e));
+        }
     }
 
     /** Deletes a folder with its contents; does not follow symbolic links. */
@@ -316,6 +338,7 @@ public final class DataFolder implements AutoCloseable {
     /** Releases the folder for another launcher. */
     @Override
     public void close() {
+        oldTmpDeleted.join();
         try {
             if (children.stream().noneMatch(Child::alive)) {
                 Files.deleteIfExists(root.resolve("run/processes"));

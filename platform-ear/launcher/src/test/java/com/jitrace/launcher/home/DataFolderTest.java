@@ -89,6 +89,7 @@ class DataFolderTest {
             assertThat(folder.tmp()).isEmptyDirectory();
             assertThat(root.resolve("kept")).exists();
         }
+        assertThat(root.resolve("run/old-tmp")).doesNotExist();
     }
 
     @Test
