@@ -60,7 +60,7 @@ class BesideReleaseIT {
                         "seconds until the whole tour to the release's",
                         ours.tourSeconds(),
                         release.tourSeconds(),
-                        1,
+                        0.85,
                         0.7),
                 () -> Ratio.atMost(
                         "seconds of a second start to the release's",
@@ -72,22 +72,22 @@ class BesideReleaseIT {
                         "sales with keys to the release's",
                         ours.sales().keyed(),
                         release.sales().keyed(),
-                        1.3,
+                        1.4,
                         2.1),
                 () -> Ratio.atLeast(
                         "sales without keys to the release's",
                         ours.sales().plain(),
                         release.sales().plain(),
-                        0.7,
-                        1),
+                        1.1),
                 () -> Ratio.atMost(
                         "sales without keys to those with",
                         ours.sales().plain(),
                         ours.sales().keyed(),
-                        1.5,
+                        1.45,
                         1.15),
-                () -> Ratio.atLeast("verdicts to the release's", ours.rate("verdict"), release.rate("verdict"), 0.7, 1),
-                () -> Ratio.atLeast("pages to the release's", ours.rate("page"), release.rate("page"), 0.7, 1));
+                () -> Ratio.atLeast(
+                        "verdicts to the release's", ours.rate("verdict"), release.rate("verdict"), 0.85, 1),
+                () -> Ratio.atLeast("pages to the release's", ours.rate("page"), release.rate("page"), 0.85, 1));
     }
 
     private static Figures measure(Path version) throws IOException, InterruptedException {
