@@ -3,6 +3,7 @@ package com.jitrace.app.channel.flow;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -62,6 +63,9 @@ record YearOfChecks(Databases databases, OrganisationId brand, int checks, long 
         run(Sql.of("""
                 INSERT INTO alert (kind, subject, strength, partner, product_id, lot, ref, item_index, items, times, places, reasons, opened_at, changed_at)
                 SELECT IF(n % 7 = 0, 'DIVERSION', 'COPY'), CONCAT('7F3KQ/', n), n % 3, ?, ?, '', '7F3KQ', n, 1, 5 + n % 40, 'CN-GD CN-SC', '', n, n FROM ?""", idOf("n % " + PARTNERS), idOf("n % " + PRODUCTS), numbers(ALERTS)));
+        // the upkeep would close old weak ones
+        long midnight = Duration.ofDays(today).toMillis();
+        run(Sql.of("UPDATE alert SET opened_at = opened_at + ?, changed_at = changed_at + ?", midnight, midnight));
     }
 
     /** Each in a transaction of its own, because all together can take longer than one may. */
