@@ -80,14 +80,14 @@ class MillionChecksIT {
                     "a year's map to the release's",
                     (double) median("a year", () -> readChannels(year)),
                     (double) released,
-                    0.3,
+                    0.18,
                     0.2);
         }
     }
 
     /** Without a filter the page reads sums. */
     @ParameterizedTest
-    @CsvSource({"30, 7.5", "90, 13", "365, 36"})
+    @CsvSource({"30, 1.5", "90, 2", "365, 3.3"})
     void thePageChannelsIsReadInTime(int days, double timesMax) {
         ChannelFilter filter = new ChannelFilter(days, "", "", "");
         measure("channels, " + days + " days", timesMax, () -> readChannels(filter));
@@ -119,7 +119,7 @@ class MillionChecksIT {
     void theWholeRankingIsReadInTime() {
         measure(
                 "all partners, a year",
-                36,
+                19,
                 () -> assertThat(channels.partners(new ChannelFilter(365, "", "", "")))
                         .isNotEmpty());
     }
