@@ -23,10 +23,10 @@ class PackChoiceRepository {
                 .list(
                         session,
                         row -> new PackChoice(
-                                row.getString(1),
-                                row.getBoolean(2),
-                                StoredValues.read(row.getString(3)),
-                                row.getBoolean(4)));
+                                row.getString("pack"),
+                                row.getBoolean("enabled"),
+                                StoredValues.read(row.getString("settings")),
+                                row.getBoolean("stop_on_failure")));
     }
 
     void store(PackChoice choice) {

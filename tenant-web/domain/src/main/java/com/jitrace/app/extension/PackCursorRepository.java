@@ -43,7 +43,7 @@ public class PackCursorRepository {
 
     private Optional<ItemEvent.Id> read(String lock) {
         return Sql.of("SELECT leaf_index, part FROM pack_cursor WHERE id = 1" + lock)
-                .list(session, row -> new ItemEvent.Id(row.getLong(1), row.getInt(2)))
+                .list(session, ItemEvent.Id.class)
                 .stream()
                 .findFirst();
     }

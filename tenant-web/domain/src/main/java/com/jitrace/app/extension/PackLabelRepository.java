@@ -21,7 +21,7 @@ class PackLabelRepository {
 
     List<Map.Entry<String, String>> all() {
         return Sql.of("SELECT pack, labels FROM pack_label")
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)));
+                .list(session, row -> Map.entry(row.getString("pack"), row.getString("labels")));
     }
 
     void store(String packDescriptionId, Map<String, String> merged) {

@@ -53,10 +53,11 @@ class MailingApplicants {
                     .list(
                             session,
                             row -> letter(
-                                    new Recipient(row.getString(1), Language.ofStored(row.getString(2))),
+                                    new Recipient(
+                                            row.getString("address"), Language.ofStored(row.getString("language"))),
                                     next.name().toLowerCase(Locale.ROOT),
                                     application,
-                                    sealing.open(SEALED_AS, application.id(), row.getString(3))))
+                                    sealing.open(SEALED_AS, application.id(), row.getString("sealed_key"))))
                     .forEach(letter -> mail.add(MailQueue.APPLICANTS, letter));
             applicantMailboxRepository.delete(application.id());
         }

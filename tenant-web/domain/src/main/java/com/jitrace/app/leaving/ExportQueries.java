@@ -34,17 +34,23 @@ class ExportQueries {
 
     List<Batch> signedBatches(long after, int pageRowsMax) {
         return Sql.of(
-                        "SELECT id, batch_id, first_entry, JSON_LENGTH(statements, '$.s') FROM outbox WHERE state = 'FINAL' AND id > ? ORDER BY id LIMIT ?",
+                        "SELECT id, batch_id, first_entry, JSON_LENGTH(statements, '$.s') AS entries FROM outbox WHERE state = 'FINAL' AND id > ? ORDER BY id LIMIT ?",
                         after,
                         pageRowsMax)
-                .list(session, row -> new Batch(row.getLong(1), row.getString(2), row.getInt(3), row.getInt(4)));
+                .list(
+                        session,
+                        row -> new Batch(
+                                row.getLong("id"),
+                                row.getString("batch_id"),
+                                row.getInt("first_entry"),
+                                row.getInt("entries")));
     }
 
     List<ProductIdentifier> modelsAndLots() {
         return Sql.of("SELECT p.gtin, l.label FROM product p"
                         + " JOIN (SELECT product_id, label FROM production_lot UNION SELECT id, '' FROM product) l ON l.product_id = p.id"
                         + " WHERE p.id IN (SELECT product_id FROM passport_version)")
-                .list(session, row -> new ProductIdentifier(row.getString(1), row.getString(2), ""));
+                .list(session, row -> new ProductIdentifier(row.getString("gtin"), row.getString("label"), ""));
     }
 
     long countCodes() {

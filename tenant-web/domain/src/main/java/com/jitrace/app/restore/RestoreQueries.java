@@ -83,7 +83,7 @@ class RestoreQueries {
         return Sql.of(
                         "SELECT id, organisation_id FROM party WHERE ? IN (organisation_id, tenant_id)",
                         organisation.value())
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)));
+                .list(session, row -> Map.entry(row.getString("id"), row.getString("organisation_id")));
     }
 
     String holderOfAuthorisation(String auth) {

@@ -63,11 +63,11 @@ class RestoreRepository {
                 .list(
                         session,
                         row -> new ReadingRestores.Restore(
-                                row.getLong(1),
-                                row.getLong(2),
-                                row.getBoolean(3),
-                                row.getBoolean(5),
-                                row.getLong(4) > 0));
+                                row.getLong("restored_at"),
+                                row.getLong("backup_at"),
+                                row.getBoolean("compared"),
+                                row.getBoolean("adopted"),
+                                row.getLong("reviewed_at") > 0));
     }
 
     long countRestoresSince(long since) {
@@ -104,7 +104,7 @@ class RestoreRepository {
 
     List<Long> openReviews() {
         return Sql.of("SELECT restored_at FROM restore_review WHERE reviewed_at = 0")
-                .list(session, row -> row.getLong(1));
+                .list(session, row -> row.getLong("restored_at"));
     }
 
     void insertLostRecords(List<List<Object>> rows) {

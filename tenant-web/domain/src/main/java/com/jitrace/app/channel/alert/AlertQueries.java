@@ -83,7 +83,7 @@ public class AlertQueries {
     public List<AlertedPartner> all() {
         return unitOfWork.inTransaction(() -> Sql.of(
                         "SELECT party_id, name FROM partner WHERE party_id IN (SELECT partner FROM alert) ORDER BY name")
-                .list(session, row -> new AlertedPartner(row.getString(1), row.getString(2))));
+                .list(session, row -> new AlertedPartner(row.getString("party_id"), row.getString("name"))));
     }
 
     static Sql orderBy(AlertFilter filter) {

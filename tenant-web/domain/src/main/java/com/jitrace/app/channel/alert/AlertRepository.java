@@ -91,7 +91,7 @@ public class AlertRepository {
                         AlertFactQueries.condition(filter, account),
                         openedUntil,
                         rowsMax)
-                .list(session, row -> row.getLong(1));
+                .list(session, row -> row.getLong("id"));
     }
 
     /** The rows {@code partner, decided_at} with the time at which a person last decided such an alert. */
@@ -261,7 +261,7 @@ public class AlertRepository {
                         now - fadedAfter.toMillis(),
                         List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()),
                         endedAtOnceMax)
-                .list(session, row -> row.getLong(1));
+                .list(session, row -> row.getLong("id"));
     }
 
     public List<Long> lockOpenOfItem(String ref, int first) {
@@ -270,6 +270,6 @@ public class AlertRepository {
                         ref,
                         first,
                         List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name(), AlertKind.TAG.name()))
-                .list(session, row -> row.getLong(1));
+                .list(session, row -> row.getLong("id"));
     }
 }

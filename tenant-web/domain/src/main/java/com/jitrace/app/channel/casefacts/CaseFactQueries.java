@@ -100,9 +100,9 @@ public record CaseFactQueries(
                 .list(
                         session,
                         row -> new DayChecks(
-                                LocalDate.ofEpochDay(row.getLong(1)),
-                                new CheckPlace(row.getString(2), row.getBoolean(3)),
-                                row.getInt(4)));
+                                LocalDate.ofEpochDay(row.getLong("epoch_day")),
+                                new CheckPlace(row.getString("place"), row.getBoolean("guessed")),
+                                row.getInt("total")));
     }
 
     /** The condition for the case's reports: those that were attached, and those about its items that came while it was open or earlier. */
@@ -124,7 +124,10 @@ public record CaseFactQueries(
                         stretches(),
                         stretches(),
                         itemsMax)
-                .list(session, row -> new ItemNumbers(row.getString(1), row.getInt(2), row.getInt(2)));
+                .list(
+                        session,
+                        row -> new ItemNumbers(
+                                row.getString("ref"), row.getInt("item_index"), row.getInt("item_index")));
     }
 
     /** The newest entries about the alert's one item, newest first; empty for an alert about many. */
@@ -135,7 +138,7 @@ public record CaseFactQueries(
         }
         Map<String, String> names = caseFactQueriesFactory.names();
         return Sql.of(
-                        "SELECT IF(captured_at > 0, captured_at, block_time), act, author, to_party, region FROM rm_event"
+                        "SELECT IF(captured_at > 0, captured_at, block_time) AS at, act, author, to_party, region FROM rm_event"
                                 + " WHERE ref = ? AND first_index <= ? AND last_index >= ? ORDER BY leaf_index DESC LIMIT ?",
                         goods.ref(),
                         goods.index(),
@@ -144,11 +147,11 @@ public record CaseFactQueries(
                 .list(
                         session,
                         row -> new WayStep(
-                                row.getLong(1),
-                                row.getString(2),
-                                names.getOrDefault(row.getString(3), ""),
-                                names.getOrDefault(row.getString(4), ""),
-                                row.getString(5)));
+                                row.getLong("at"),
+                                row.getString("act"),
+                                names.getOrDefault(row.getString("author"), ""),
+                                names.getOrDefault(row.getString("to_party"), ""),
+                                row.getString("region")));
     }
 
     /** Where the partner may sell the product at this time, in words; "" unless the alert is about goods outside their territory. */
@@ -222,7 +225,7 @@ public record CaseFactQueries(
             Map<String, String> names = new HashMap<>();
             Sql.of(
                             "SELECT party_id, name FROM partner UNION SELECT id, name FROM rm_party WHERE name IS NOT NULL AND id IN (SELECT brand FROM rm_licence)")
-                    .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                    .list(session, row -> Map.entry(row.getString("party_id"), row.getString("name")))
                     .forEach(party -> names.put(party.getKey(), party.getValue()));
             return names;
         }

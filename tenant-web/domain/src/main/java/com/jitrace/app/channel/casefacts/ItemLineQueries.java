@@ -93,8 +93,8 @@ record ItemLineQueries(
         presentPackings(ref, first, last).forEach(packings::put);
         Map<String, Optional<DespatchAdvice>> numbers = new HashMap<>();
         Sql.of(
-                        "SELECT e.first_index, e.last_index, COALESCE(c.sscc, e.prior_unit), IF(e.via_unit = e.prior_unit, '', COALESCE(p.sscc, e.via_unit)),"
-                                + " IF(e.captured_at > 0, e.captured_at, e.block_time), e.author, e.entry FROM rm_event e"
+                        "SELECT e.first_index, e.last_index, COALESCE(c.sscc, e.prior_unit) AS case_number, IF(e.via_unit = e.prior_unit, '', COALESCE(p.sscc, e.via_unit)) AS pallet_number,"
+                                + " IF(e.captured_at > 0, e.captured_at, e.block_time) AS at, e.author, e.entry FROM rm_event e"
                                 + " LEFT JOIN unit_label c ON c.unit_id = e.prior_unit LEFT JOIN unit_label p ON p.unit_id = e.via_unit"
                                 + " WHERE e.ref = ? AND e.act = 'ship' AND e.first_index <= ? AND e.last_index >= ? AND e.to_party = ? ORDER BY e.leaf_index",
                         ref,
@@ -103,12 +103,12 @@ record ItemLineQueries(
                         holder)
                 .list(session, row -> {
                     Optional<DespatchAdvice> advice =
-                            numbers.computeIfAbsent(row.getString(7), despatchRepository::adviceOf);
+                            numbers.computeIfAbsent(row.getString("entry"), despatchRepository::adviceOf);
                     return packing(
                             row,
                             new ItemLine.Shipment(
-                                    row.getLong(5),
-                                    names.getOrDefault(row.getString(6), ""),
+                                    row.getLong("at"),
+                                    names.getOrDefault(row.getString("author"), ""),
                                     advice.map(DespatchAdvice::order).orElse(""),
                                     advice.map(DespatchAdvice::despatch).orElse("")));
                 })
@@ -121,14 +121,17 @@ record ItemLineQueries(
                 Sql.of("r.ref = ? AND r.first_index <= ? AND r.last_index >= ? AND r.unit <> ''", ref, last, first);
         Map<String, Packing> byUnit = new HashMap<>();
         Sql.of(
-                        "SELECT u.id, COALESCE(c.sscc, u.id), COALESCE(p.sscc, u.inside) FROM rm_run r JOIN rm_unit u ON u.id = r.unit"
+                        "SELECT u.id, COALESCE(c.sscc, u.id) AS case_number, COALESCE(p.sscc, u.inside) AS pallet_number FROM rm_run r JOIN rm_unit u ON u.id = r.unit"
                                 + " LEFT JOIN unit_label c ON c.unit_id = u.id LEFT JOIN unit_label p ON p.unit_id = u.inside WHERE ?",
                         packed)
                 .list(
                         session,
                         row -> Map.entry(
-                                row.getString(1),
-                                new Packing(row.getString(2), row.getString(3), ItemLine.Shipment.NONE)))
+                                row.getString("id"),
+                                new Packing(
+                                        row.getString("case_number"),
+                                        row.getString("pallet_number"),
+                                        ItemLine.Shipment.NONE)))
                 .forEach(unit -> byUnit.put(unit.getKey(), unit.getValue()));
         return runRepository.unmarkedWhere(packed).stream()
                 .map(ItemRun::run)
@@ -139,7 +142,9 @@ record ItemLineQueries(
 
     private static IndexRanges.Range<Packing> packing(ResultSet row, ItemLine.Shipment shipment) throws SQLException {
         return new IndexRanges.Range<>(
-                row.getInt(1), row.getInt(2), new Packing(row.getString(3), row.getString(4), shipment));
+                row.getInt("first_index"),
+                row.getInt("last_index"),
+                new Packing(row.getString("case_number"), row.getString("pallet_number"), shipment));
     }
 
     /** Holds what each {@link ItemLineQueries} needs, so that its callers do not. */

@@ -31,11 +31,11 @@ public record CaseLogRepository(AlertRepository alertRepository, Session session
                 .list(
                         session,
                         row -> new CaseEntry(
-                                CaseStep.valueOf(row.getString(1)),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getString(4),
-                                row.getLong(5)));
+                                CaseStep.valueOf(row.getString("kind")),
+                                row.getString("who"),
+                                row.getString("subject"),
+                                row.getString("words"),
+                                row.getLong("written_at")));
     }
 
     /** Runs a step on the locked alert, if it exists and has room for it. It must begin the transaction, so that it sees what others have just done. */

@@ -24,7 +24,7 @@ class CaseQueries {
                         "SELECT id, subject FROM alert WHERE kind = ? AND subject LIKE ? AND closed_as = 0 FOR UPDATE",
                         AlertKind.CONSUMER_REPORT.name(),
                         group + "%")
-                .list(session, row -> new OpenAlert(row.getLong(1), row.getString(2)))
+                .list(session, OpenAlert.class)
                 .stream()
                 .findFirst();
     }

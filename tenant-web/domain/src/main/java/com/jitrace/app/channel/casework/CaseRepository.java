@@ -104,12 +104,12 @@ class CaseRepository {
 
     List<Long> casesOfReport(String report) {
         return Sql.of("SELECT alert_id FROM case_report WHERE report_id = ? ORDER BY alert_id", Sql.ascii(report))
-                .list(session, row -> row.getLong(1));
+                .list(session, row -> row.getLong("alert_id"));
     }
 
     Optional<CleanPhoto> findPhoto(long id, String hash) {
         return Sql.of("SELECT content FROM case_photo WHERE alert_id = ? AND hash = ?", id, Sql.ascii(hash))
-                .list(session, row -> new CleanPhoto(row.getBytes(1)))
+                .list(session, row -> new CleanPhoto(row.getBytes("content")))
                 .stream()
                 .findFirst();
     }

@@ -29,7 +29,7 @@ class RaisingReportAlerts implements Subscriber {
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
     /** Counts the sources of reports {@code r}. Each report whose source is not known is one. */
-    static final String SOURCES = "COUNT(DISTINCT NULLIF(r.source_hash, 0)) + SUM(r.source_hash = 0)";
+    static final String SOURCES = "COUNT(DISTINCT NULLIF(r.source_hash, 0)) + SUM(r.source_hash = 0) AS sources";
 
     private final Databases databases;
     private final RaisingAlerts raising;
@@ -100,14 +100,18 @@ class RaisingReportAlerts implements Subscriber {
                 open.id(),
                 report.id());
         ReportTally tally = Sql.of(
-                        "SELECT COUNT(*), COUNT(DISTINCT NULLIF(ref, ''), item_index), COUNT(DISTINCT reported_at DIV ?), "
+                        "SELECT COUNT(*) AS reports, COUNT(DISTINCT NULLIF(ref, ''), item_index) AS items, COUNT(DISTINCT reported_at DIV ?) AS days, "
                                 + SOURCES + " FROM ?",
                         DAY_MILLIS,
                         reports)
                 .list(
                         session,
                         row -> new ReportTally(
-                                report.words().kind(), row.getInt(1), row.getInt(2), row.getInt(3), row.getInt(4)))
+                                report.words().kind(),
+                                row.getInt("reports"),
+                                row.getInt("items"),
+                                row.getInt("days"),
+                                row.getInt("sources")))
                 .getFirst();
         List<String> places = Sql.of(
                         "SELECT region FROM ? WHERE region <> '' GROUP BY region ORDER BY COUNT(*) DESC, region",

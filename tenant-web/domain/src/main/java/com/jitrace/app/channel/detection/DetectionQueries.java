@@ -53,20 +53,21 @@ class DetectionQueries {
     /** Only a brand has batches, so a partner that sent goods gets no finding. */
     List<AlertFinding> missingDeliveries() {
         return Sql.of(
-                        "SELECT d.receiver, d.ref, b.product_id, MIN(d.reported_at), SUM(d.last_index - d.first_index + 1), COUNT(*)"
-                                + " FROM delivery_report d JOIN code_batch b ON b.ref = d.ref WHERE d.ended = '' AND d.kind = 'MISSING' AND d.by_us"
+                        "SELECT d.receiver, d.ref, b.product_id, MIN(d.reported_at) AS subject, SUM(d.last_index - d.first_index + 1) AS strength, COUNT(*)"
+                                + " AS number FROM delivery_report d JOIN code_batch b ON b.ref = d.ref WHERE d.ended = '' AND d.kind = 'MISSING' AND d.by_us"
                                 + " GROUP BY d.receiver, d.ref, b.product_id")
                 .list(
                         session,
                         row -> new AlertFinding(
                                 AlertKind.NOT_ARRIVED,
                                 // the time tells a later report from one that was decided
-                                String.join(" ", row.getString(1), row.getString(2), row.getString(4)),
-                                row.getInt(5) >= STRONG_FROM_MISSING_ITEMS ? Strength.STRONG : Strength.MEDIUM,
-                                row.getString(1),
-                                new AlertFinding.Goods(row.getString(3), "", row.getString(2), -1),
-                                new AlertFinding.Extent(row.getInt(5), 1, List.of()),
-                                List.of(new AlertFinding.Reason("missing-parts", row.getInt(6)))));
+                                String.join(
+                                        " ", row.getString("receiver"), row.getString("ref"), row.getString("subject")),
+                                row.getInt("strength") >= STRONG_FROM_MISSING_ITEMS ? Strength.STRONG : Strength.MEDIUM,
+                                row.getString("receiver"),
+                                new AlertFinding.Goods(row.getString("product_id"), "", row.getString("ref"), -1),
+                                new AlertFinding.Extent(row.getInt("strength"), 1, List.of()),
+                                List.of(new AlertFinding.Reason("missing-parts", row.getInt("number")))));
     }
 
     SightingRepository sightingsOf(SightingRepository.PartnerLot lot) {
@@ -110,9 +111,10 @@ class DetectionQueries {
                 .list(
                         session,
                         row -> new ReturnedItems(
-                                new Pieces.Stretch(ref, new Run.Span(row.getInt(2), row.getInt(3))),
-                                row.getString(4),
-                                row.getLong(6)));
+                                new Pieces.Stretch(
+                                        ref, new Run.Span(row.getInt("first_index"), row.getInt("last_index"))),
+                                row.getString("places"),
+                                row.getLong("leaf_index")));
     }
 
     SightingRepository sightingsOfMarkedGoods(long markedGoodsId) {

@@ -37,8 +37,9 @@ class RefusedAttemptRepository {
                 .list(
                         session,
                         row -> new Attempt(
-                                new Pieces.Stretch(ref, new Run.Span(row.getInt(1), row.getInt(2))),
-                                row.getString(3),
-                                row.getString(4)));
+                                new Pieces.Stretch(
+                                        ref, new Run.Span(row.getInt("first_index"), row.getInt("last_index"))),
+                                row.getString("place"),
+                                row.getString("holder")));
     }
 }

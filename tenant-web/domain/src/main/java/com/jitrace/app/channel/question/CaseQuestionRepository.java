@@ -139,10 +139,10 @@ class CaseQuestionRepository {
 
     List<Asker> askers(String brandQuestionId, String party) {
         return Sql.of(
-                        "SELECT a.id, IF(a.assignee = '', q.asked_by, a.assignee), p.name FROM case_question q JOIN alert a ON a.id = q.alert_id"
+                        "SELECT a.id, IF(a.assignee = '', q.asked_by, a.assignee) AS account, p.name FROM case_question q JOIN alert a ON a.id = q.alert_id"
                                 + " JOIN partner p ON p.party_id = q.party WHERE q.id = ? AND q.party = ?",
                         brandQuestionId,
                         party)
-                .list(session, row -> new Asker(row.getLong(1), row.getString(2), row.getString(3)));
+                .list(session, row -> new Asker(row.getLong("id"), row.getString("account"), row.getString("name")));
     }
 }

@@ -35,9 +35,9 @@ public class RestoreGapRepository {
                 .list(
                         session,
                         row -> new RestoreGap(
-                                row.getLong(1),
-                                row.getLong(2),
-                                row.getBoolean(3),
-                                Set.of(row.getString(4).split(" "))));
+                                row.getLong("backup_at"),
+                                row.getLong("restored_at"),
+                                row.getBoolean("loses_entries"),
+                                Set.of(row.getString("incomplete").split(" "))));
     }
 }

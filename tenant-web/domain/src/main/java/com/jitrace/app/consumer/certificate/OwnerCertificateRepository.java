@@ -43,6 +43,6 @@ class OwnerCertificateRepository {
 
     List<Map.Entry<ItemName, String>> findByHash(String sha256) {
         return Sql.of("SELECT item, since_entry FROM owner_certificate WHERE sha256 = ?", Sql.ascii(sha256))
-                .list(session, row -> Map.entry(ItemName.parse(row.getString(1)), row.getString(2)));
+                .list(session, row -> Map.entry(ItemName.parse(row.getString("item")), row.getString("since_entry")));
     }
 }

@@ -27,7 +27,11 @@ class BrandNewsRepository {
                 .list(
                         session,
                         row -> new BrandNews(
-                                row.getString(1), row.getString(2), row.getString(3), row.getInt(4), row.getLong(5)));
+                                row.getString("id"),
+                                row.getString("title"),
+                                row.getString("words"),
+                                row.getInt("recipients"),
+                                row.getLong("sent_at")));
     }
 
     Optional<BrandNews> find(String name) {
@@ -40,7 +44,13 @@ class BrandNewsRepository {
 
     List<List<String>> lockSentSince(long since) {
         return Sql.of("SELECT product_id, language, title, words FROM brand_news WHERE sent_at > ? FOR UPDATE", since)
-                .list(session, row -> List.of(row.getString(1), row.getString(2), row.getString(3), row.getString(4)));
+                .list(
+                        session,
+                        row -> List.of(
+                                row.getString("product_id"),
+                                row.getString("language"),
+                                row.getString("title"),
+                                row.getString("words")));
     }
 
     void insert(String id, List<String> content, List<OwnerMessageRepository.Target> audience, long now) {

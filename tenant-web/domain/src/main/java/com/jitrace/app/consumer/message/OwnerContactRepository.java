@@ -60,10 +60,10 @@ class OwnerContactRepository {
                 .list(
                         session,
                         row -> new OwnerMessageRepository.Target(
-                                row.getLong(1),
-                                new ItemName(row.getString(2), row.getInt(3)),
-                                row.getString(4),
-                                Contact.Medium.valueOf(row.getString(5))));
+                                row.getLong("id"),
+                                new ItemName(row.getString("ref"), row.getInt("item_index")),
+                                row.getString("recipient"),
+                                Contact.Medium.valueOf(row.getString("medium"))));
     }
 
     private static Contact contact(ResultSet row) throws SQLException {
@@ -126,7 +126,7 @@ class OwnerContactRepository {
 
     void eraseOfFormerOwners(ItemName item) {
         erase(Sql.of("SELECT id FROM owner_contact c WHERE ? AND ?", about(item), OWNERSHIP_ENDED)
-                .list(session, row -> row.getLong(1)));
+                .list(session, row -> row.getLong("id")));
     }
 
     void erase(List<Long> ids) {

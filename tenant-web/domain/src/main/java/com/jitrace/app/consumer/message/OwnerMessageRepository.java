@@ -111,9 +111,9 @@ record OwnerMessageRepository(OwnerContactRepository ownerContactRepository, Ses
                 .list(
                         session,
                         row -> new Row(
-                                row.getLong(1),
-                                new Topic(Topic.Kind.valueOf(row.getString(2)), row.getString(3)),
-                                row.getLong(4)));
+                                row.getLong("id"),
+                                new Topic(Topic.Kind.valueOf(row.getString("kind")), row.getString("topic")),
+                                row.getLong("contact_id")));
     }
 
     void end(List<DueMessage> messages, State state) {

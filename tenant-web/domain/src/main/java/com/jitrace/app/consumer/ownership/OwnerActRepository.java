@@ -35,6 +35,9 @@ class OwnerActRepository {
 
     List<LastAct> lastAct(String ownableItemId) {
         return Sql.of("SELECT owner_sequence, digest, outbox_id FROM owner_act WHERE item = ?", ownableItemId)
-                .list(session, row -> new LastAct(row.getLong(1), row.getString(2), row.getLong(3)));
+                .list(
+                        session,
+                        row -> new LastAct(
+                                row.getLong("owner_sequence"), row.getString("digest"), row.getLong("outbox_id")));
     }
 }

@@ -31,11 +31,12 @@ class OwnerLinkRepository {
                 .list(
                         session,
                         row -> new LinkRow(
-                                ItemName.parse(row.getString(1)),
-                                row.getString(2),
-                                new OwnerRequest(row.getString(3), row.getLong(4), row.getString(5)),
-                                row.getString(6),
-                                row.getLong(7)))
+                                ItemName.parse(row.getString("item")),
+                                row.getString("since_entry"),
+                                new OwnerRequest(
+                                        row.getString("words"), row.getLong("not_after"), row.getString("sig")),
+                                row.getString("digits"),
+                                row.getLong("answered_at")))
                 .stream()
                 .findFirst();
     }

@@ -27,10 +27,13 @@ class OwnerOfferRepository {
                 .list(
                         session,
                         row -> new HandingOn.OpenOffer(
-                                row.getString(1),
-                                row.getLong(2),
-                                row.getString(3),
-                                new HandingOn.Acceptance(row.getString(4), row.getString(5), row.getString(6))))
+                                row.getString("invite"),
+                                row.getLong("not_after"),
+                                row.getString("offer_sig"),
+                                new HandingOn.Acceptance(
+                                        row.getString("taker_key"),
+                                        row.getString("by_invite"),
+                                        row.getString("by_taker"))))
                 .stream()
                 .findFirst();
     }

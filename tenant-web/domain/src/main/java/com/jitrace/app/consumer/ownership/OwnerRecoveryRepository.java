@@ -33,13 +33,13 @@ class OwnerRecoveryRepository {
                 .list(
                         session,
                         row -> new RecoveryCase(
-                                row.getString(1),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getString(4),
-                                row.getLong(5),
-                                RecoveryCase.Stage.valueOf(row.getString(6)),
-                                row.getLong(7)));
+                                row.getString("id"),
+                                row.getString("code"),
+                                row.getString("new_key"),
+                                row.getString("words"),
+                                row.getLong("asked_at"),
+                                RecoveryCase.Stage.valueOf(row.getString("decision")),
+                                row.getLong("outbox_id")));
     }
 
     long countOpen() {

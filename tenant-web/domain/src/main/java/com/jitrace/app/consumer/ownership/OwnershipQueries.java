@@ -35,6 +35,6 @@ public class OwnershipQueries {
 
     List<OrganisationId> brandsWithLapsedCases() {
         return Sql.of("SELECT id FROM organisation WHERE kind = 'BRAND' AND (ended = 1 OR lapsed_cases = 1)")
-                .list(session, row -> new OrganisationId(row.getString(1)));
+                .list(session, row -> new OrganisationId(row.getString("id")));
     }
 }

@@ -21,10 +21,7 @@ public class AlertThresholdRepository {
     public Thresholds find() {
         return Sql.of(
                         "SELECT alert_points, amber_points, red_by_hand, diverted_items, diverted_percent FROM alert_threshold")
-                .list(
-                        session,
-                        row -> new Thresholds(
-                                row.getInt(1), row.getInt(2), row.getBoolean(3), row.getInt(4), row.getInt(5)))
+                .list(session, Thresholds.class)
                 .stream()
                 .findFirst()
                 .orElse(Thresholds.DEFAULT);

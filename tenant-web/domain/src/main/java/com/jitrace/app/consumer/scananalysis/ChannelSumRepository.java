@@ -86,7 +86,7 @@ final class ChannelSumRepository {
     /** The same for the items of some rows of {@code item_sighting}. */
     void willChange(Sql sightings) {
         willChange(Sql.of("SELECT DISTINCT ref, item_index FROM item_sighting WHERE ? FOR UPDATE", sightings)
-                .list(session, row -> new CheckHistoryRepository.Item(row.getString(1), row.getInt(2))));
+                .list(session, row -> new CheckHistoryRepository.Item(row.getString("ref"), row.getInt("item_index"))));
     }
 
     /** Call it once, after all changes. */
@@ -156,7 +156,7 @@ final class ChannelSumRepository {
 
     private void addDays() {
         Sql.of("SELECT epoch_day FROM check_day WHERE epoch_day > ? ORDER BY epoch_day LIMIT 1", progress.lastDay())
-                .first(session, row -> row.getInt(1))
+                .first(session, row -> row.getInt("epoch_day"))
                 .ifPresentOrElse(
                         first -> {
                             int last = first + PORTION_DAYS - 1;
@@ -174,7 +174,7 @@ final class ChannelSumRepository {
                         "SELECT ref, item_index FROM item_sighting FORCE INDEX (PRIMARY) WHERE ? ORDER BY ref, item_index LIMIT 1 OFFSET ?",
                         later,
                         PORTION_ROWS)
-                .first(session, row -> new CheckHistoryRepository.Item(row.getString(1), row.getInt(2)))
+                .first(session, row -> new CheckHistoryRepository.Item(row.getString("ref"), row.getInt("item_index")))
                 .ifPresentOrElse(
                         last -> {
                             Sql portion = later.andIf(

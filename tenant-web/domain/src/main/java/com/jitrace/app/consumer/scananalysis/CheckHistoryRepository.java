@@ -82,7 +82,7 @@ public class CheckHistoryRepository {
                         ref,
                         first,
                         first + count)
-                .list(session, row -> row.getInt(1) - first)
+                .list(session, row -> row.getInt("item_index") - first)
                 .forEach(found::set);
         return found;
     }

@@ -14,12 +14,12 @@ public record LotSightings(
         int named, int namedOutside, int namedAbroad, int guessed, int guessedOutside, int guessedAbroad) {
     /** The columns of this record over rows of {@code item_sighting} that are grouped by holder and lot. */
     public static final String COLUMNS = """
-            COUNT(DISTINCT ref, IF(NOT guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)),
-            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE', item_index, NULL)),
-            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE' AND abroad, item_index, NULL)),
-            COUNT(DISTINCT ref, IF(guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)),
-            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE', item_index, NULL)),
-            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE' AND abroad, item_index, NULL))""";
+            COUNT(DISTINCT ref, IF(NOT guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)) AS named,
+            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE', item_index, NULL)) AS named_outside,
+            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE' AND abroad, item_index, NULL)) AS named_abroad,
+            COUNT(DISTINCT ref, IF(guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)) AS guessed_count,
+            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE', item_index, NULL)) AS guessed_outside,
+            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE' AND abroad, item_index, NULL)) AS guessed_abroad""";
 
     /** Honest goods often reach the next province and seldom another country, so a share at home must be surer. In standard deviations. */
     private static final double MARGIN_AT_HOME = 3;
@@ -41,7 +41,12 @@ public record LotSightings(
 
     public static LotSightings read(ResultSet row) throws SQLException {
         return new LotSightings(
-                row.getInt(1), row.getInt(2), row.getInt(3), row.getInt(4), row.getInt(5), row.getInt(6));
+                row.getInt("named"),
+                row.getInt("named_outside"),
+                row.getInt("named_abroad"),
+                row.getInt("guessed_count"),
+                row.getInt("guessed_outside"),
+                row.getInt("guessed_abroad"));
     }
 
     /** Whether the places that consumers named show a diversion to other countries. Within a country, a {@link DestinationShare} shows it. */

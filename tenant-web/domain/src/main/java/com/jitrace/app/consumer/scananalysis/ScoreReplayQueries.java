@@ -22,8 +22,8 @@ public record ScoreReplayQueries(Session session, Thresholds thresholds) {
     public void each(long firstEpochDay, Consumer<Peak> receiver) {
         Replay replay = new Replay(thresholds, receiver);
         Sql.of(
-                        "SELECT ref, item_index, epoch_day, stage, IF(guessed, '', place), checks, wrong_inner_codes, second_claims"
-                                + " FROM item_check_day FORCE INDEX (PRIMARY) WHERE epoch_day >= ? ORDER BY ref, item_index, epoch_day",
+                        "SELECT ref, item_index, epoch_day, stage, IF(guessed, '', place) AS addition, checks, wrong_inner_codes, second_claims"
+                                + " AS times FROM item_check_day FORCE INDEX (PRIMARY) WHERE epoch_day >= ? ORDER BY ref, item_index, epoch_day",
                         firstEpochDay)
                 .stream(session, replay::read)
                 .ifPresent(receiver);
@@ -42,8 +42,8 @@ public record ScoreReplayQueries(Session session, Thresholds thresholds) {
 
         /** Returns the peak of the row's item so far, and hands on that of the item before. */
         Peak read(ResultSet row) throws SQLException {
-            String ref = row.getString(1);
-            int index = row.getInt(2);
+            String ref = row.getString("ref");
+            int index = row.getInt("item_index");
             if (index != peak.index() || !ref.equals(peak.ref())) {
                 if (peak.index() >= 0) {
                     receiver.accept(peak);
@@ -51,12 +51,12 @@ public record ScoreReplayQueries(Session session, Thresholds thresholds) {
                 peak = new Peak(ref, index, 0, 0, Level.NONE);
                 score = Score.ZERO;
             }
-            score = score.on(row.getLong(3));
-            boolean beforeRelease = row.getString(4).equals(ItemState.ISSUED);
-            int checks = row.getInt(6);
-            add(new Addition.Reader(row.getString(5)), checks, beforeRelease);
-            add(Addition.HiddenCode.WRONG, row.getInt(7), beforeRelease);
-            add(Addition.HiddenCode.SECOND_CLAIM, row.getInt(8), beforeRelease);
+            score = score.on(row.getLong("epoch_day"));
+            boolean beforeRelease = row.getString("stage").equals(ItemState.ISSUED);
+            int checks = row.getInt("checks");
+            add(new Addition.Reader(row.getString("addition")), checks, beforeRelease);
+            add(Addition.HiddenCode.WRONG, row.getInt("wrong_inner_codes"), beforeRelease);
+            add(Addition.HiddenCode.SECOND_CLAIM, row.getInt("times"), beforeRelease);
             Level highest = score.level().compareTo(peak.level()) > 0 ? score.level() : peak.level();
             peak = new Peak(ref, index, peak.checks() + checks, Math.max(peak.points(), score.total()), highest);
             return peak;

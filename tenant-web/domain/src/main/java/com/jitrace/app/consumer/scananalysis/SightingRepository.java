@@ -32,7 +32,7 @@ public record SightingRepository(
 
     static final String LOT = "product_id, lot, IF(lot = '', ref, '')";
 
-    private static final String ITEMS = "COUNT(DISTINCT ref, item_index)";
+    private static final String ITEMS = "COUNT(DISTINCT ref, item_index) AS checked";
 
     /**
      * @param times pairs of item and place
@@ -140,11 +140,11 @@ public record SightingRepository(
     /** @param country ISO 3166-1, or "" for any foreign one */
     public CountryShare shareIn(String country) {
         return Sql.of(
-                        "SELECT COUNT(DISTINCT ref, IF(abroad AND ? IN ('', LEFT(place, 2)), item_index, NULL)), "
+                        "SELECT COUNT(DISTINCT ref, IF(abroad AND ? IN ('', LEFT(place, 2)), item_index, NULL)) AS items, "
                                 + ITEMS + " FROM item_sighting WHERE ?",
                         country,
                         condition)
-                .list(session, row -> new CountryShare(country, row.getInt(1), row.getInt(2)))
+                .list(session, row -> new CountryShare(country, row.getInt("items"), row.getInt("checked")))
                 .getFirst();
     }
 

@@ -28,13 +28,13 @@ class ServiceEntryRepository {
                 .list(
                         session,
                         row -> new ServiceEntry(
-                                row.getString(1),
-                                ServiceEntry.ServiceKind.valueOf(row.getString(2)),
-                                LocalDate.ofEpochDay(row.getInt(3)),
-                                row.getString(4),
-                                row.getString(5),
-                                row.getString(6),
-                                row.getBoolean(7)));
+                                row.getString("id"),
+                                ServiceEntry.ServiceKind.valueOf(row.getString("kind")),
+                                LocalDate.ofEpochDay(row.getInt("epoch_day")),
+                                row.getString("words"),
+                                row.getString("party_id"),
+                                row.getString("workshop_name"),
+                                row.getBoolean("withdrawn")));
     }
 
     List<RefusedRepair> ofSubmission(long submission) {

@@ -25,7 +25,10 @@ class WarrantyRepository {
                 .list(
                         session,
                         row -> new OfferingWarranties.OfferedWarranty(
-                                row.getString(1), row.getString(2), row.getInt(3), row.getString(4)));
+                                row.getString("id"),
+                                row.getString("name"),
+                                row.getInt("months"),
+                                row.getString("terms")));
     }
 
     void insert(String productId, int months, String strip, long now) {
@@ -40,6 +43,6 @@ class WarrantyRepository {
 
     List<Offer> offersOf(String productId) {
         return Sql.of("SELECT months, terms, set_at FROM warranty WHERE product_id = ? ORDER BY id", productId)
-                .list(session, row -> new Offer(row.getInt(1), row.getString(2), row.getLong(3)));
+                .list(session, Offer.class);
     }
 }

@@ -25,12 +25,15 @@ class WorkshopRepository {
 
     List<AppointingWorkshops.WorkshopChoice> choices(long now) {
         return Sql.of("""
-                SELECT p.party_id, p.name, w.party_id IS NOT NULL, EXISTS (SELECT 1 FROM rm_authorisation WHERE ?)
+                SELECT p.party_id, p.name, w.party_id IS NOT NULL AS appointed, EXISTS (SELECT 1 FROM rm_authorisation WHERE ?) AS authorised
                 FROM partner p LEFT JOIN workshop w ON w.party_id = p.party_id ORDER BY p.name""", inForce(Sql.of("p.party_id"), now))
                 .list(
                         session,
                         row -> new AppointingWorkshops.WorkshopChoice(
-                                row.getString(1), row.getString(2), row.getBoolean(3), row.getBoolean(4)));
+                                row.getString("party_id"),
+                                row.getString("name"),
+                                row.getBoolean("appointed"),
+                                row.getBoolean("authorised")));
     }
 
     long countWorkshopRights(WritingServiceBooks.OpenBook book, long now, IssuedItem item) {

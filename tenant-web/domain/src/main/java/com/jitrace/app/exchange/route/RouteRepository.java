@@ -161,7 +161,7 @@ public class RouteRepository {
 
     Optional<Map.Entry<String, byte[]>> settingsAndKey(String routeId) {
         return Sql.of("SELECT settings, wrapped_key FROM route WHERE id = ?", routeId)
-                .list(session, row -> Map.entry(row.getString(1), row.getBytes(2)))
+                .list(session, row -> Map.entry(row.getString("settings"), row.getBytes("wrapped_key")))
                 .stream()
                 .findFirst();
     }

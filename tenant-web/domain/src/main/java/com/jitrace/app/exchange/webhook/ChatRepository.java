@@ -61,7 +61,7 @@ class ChatRepository {
     Optional<ChatAccess> access(Webhook webhook) {
         return webhook.chat()
                 .flatMap(settings -> Sql.of("SELECT chat_wrapped_access FROM webhook WHERE id = ?", webhook.id())
-                        .list(session, row -> row.getBytes(1))
+                        .list(session, row -> row.getBytes("chat_wrapped_access"))
                         .stream()
                         .findFirst()
                         .map(wrapped -> keyring.unwrapSecret(databases.workingFor(), KIND, webhook.id(), wrapped))

@@ -53,7 +53,10 @@ record WebhookMessageRepository(Session session, String webhook) {
                 .list(
                         session,
                         row -> new Outgoing(
-                                row.getString(1), row.getString(2), headers(row.getString(3)), row.getInt(4)));
+                                row.getString("id"),
+                                row.getString("body"),
+                                headers(row.getString("headers")),
+                                row.getInt("attempts")));
     }
 
     void tried(String id, WebhookAttempt attempt, LoggedMessage.State state, long dueAt) {
@@ -122,12 +125,12 @@ record WebhookMessageRepository(Session session, String webhook) {
                 .list(
                         session,
                         row -> new LoggedMessage(
-                                row.getString(2),
-                                row.getString(3),
-                                LoggedMessage.State.valueOf(row.getString(4)),
-                                row.getLong(5),
-                                row.getLong(6),
-                                attempts(row.getLong(1))));
+                                row.getString("id"),
+                                row.getString("type"),
+                                LoggedMessage.State.valueOf(row.getString("state")),
+                                row.getLong("created_at"),
+                                row.getLong("due_at"),
+                                attempts(row.getLong("number"))));
     }
 
     private List<WebhookAttempt> attempts(long message) {
@@ -138,7 +141,11 @@ record WebhookMessageRepository(Session session, String webhook) {
                 .list(
                         session,
                         row -> new WebhookAttempt(
-                                row.getLong(1), row.getLong(2), row.getInt(3), row.getString(4), row.getString(5)));
+                                row.getLong("tried_at"),
+                                row.getLong("millis"),
+                                row.getInt("status"),
+                                row.getString("failure"),
+                                row.getString("answer")));
     }
 
     /** Holds what each {@link WebhookMessageRepository} needs, so that its callers do not. */

@@ -107,6 +107,6 @@ public class WebhookRepository {
                         webhook,
                         since,
                         signaturesMax)
-                .list(session, row -> row.getBytes(1));
+                .list(session, row -> row.getBytes("wrapped_key"));
     }
 }

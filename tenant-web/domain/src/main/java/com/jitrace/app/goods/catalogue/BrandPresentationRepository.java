@@ -21,14 +21,14 @@ public class BrandPresentationRepository {
     }
 
     BrandLook readLook() {
-        return Sql.of("SELECT colour, IF(accent = '', colour, accent), logo, blocks FROM brand_colour")
+        return Sql.of("SELECT colour, IF(accent = '', colour, accent) AS accent, logo, blocks FROM brand_colour")
                 .list(
                         session,
                         row -> new BrandLook(
-                                new BrandColour(row.getString(1)),
-                                new BrandColour(row.getString(2)),
-                                row.getString(3),
-                                PageBlock.inOrder(row.getString(4))))
+                                new BrandColour(row.getString("colour")),
+                                new BrandColour(row.getString("accent")),
+                                row.getString("logo"),
+                                PageBlock.inOrder(row.getString("blocks"))))
                 .stream()
                 .findFirst()
                 .orElse(BrandLook.PLAIN);

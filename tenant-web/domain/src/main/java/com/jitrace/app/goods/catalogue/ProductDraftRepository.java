@@ -29,7 +29,10 @@ class ProductDraftRepository {
 
     List<ProductDrafts.DraftName> names() {
         return Sql.of("SELECT gtin, name, written_at FROM product_draft ORDER BY written_at DESC")
-                .list(session, row -> new ProductDrafts.DraftName(row.getString(1), row.getString(2), row.getLong(3)));
+                .list(
+                        session,
+                        row -> new ProductDrafts.DraftName(
+                                row.getString("gtin"), row.getString("name"), row.getLong("written_at")));
     }
 
     List<String> sheetOf(String gtin) {

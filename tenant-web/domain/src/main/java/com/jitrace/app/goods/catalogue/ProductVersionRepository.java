@@ -87,9 +87,9 @@ public class ProductVersionRepository {
                 .list(
                         session,
                         row -> new PastSheet(
-                                row.getInt(1),
-                                row.getLong(2),
-                                ProductData.parse(
-                                        CanonicalJson.parse(row.getString(3).getBytes(StandardCharsets.UTF_8)))));
+                                row.getInt("version"),
+                                row.getLong("written_at"),
+                                ProductData.parse(CanonicalJson.parse(
+                                        row.getString("content").getBytes(StandardCharsets.UTF_8)))));
     }
 }

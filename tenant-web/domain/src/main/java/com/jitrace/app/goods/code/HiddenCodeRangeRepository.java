@@ -47,7 +47,9 @@ public class HiddenCodeRangeRepository {
                         () -> cache.get(
                                 OF_BATCH,
                                 List.of(ref),
-                                () -> ranges.list(session, row -> new IndexRange(row.getInt(1), row.getInt(2)))))
+                                () -> ranges.list(
+                                        session,
+                                        row -> new IndexRange(row.getInt("first_index"), row.getInt("last_index")))))
                 .stream()
                 .anyMatch(range -> range.first() <= index && index <= range.last());
     }

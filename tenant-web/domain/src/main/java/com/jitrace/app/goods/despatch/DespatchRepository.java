@@ -53,7 +53,7 @@ public class DespatchRepository {
         return Sql.of(
                         "SELECT e.order_number, d.number FROM despatch_entry e JOIN despatch d ON d.id = e.despatch_id LEFT JOIN outbox o ON o.id = e.outbox_id WHERE ?",
                         ofEntry)
-                .list(session, row -> DespatchAdvice.of(row.getString(1), row.getString(2)))
+                .list(session, row -> DespatchAdvice.of(row.getString("order_number"), row.getString("number")))
                 .stream()
                 .findFirst();
     }
@@ -131,7 +131,10 @@ public class DespatchRepository {
                 .list(
                         session,
                         row -> new Count(
-                                Pieces.of(stretches(row.getString(1))), row.getInt(2), row.getLong(3), row.getLong(4)))
+                                Pieces.of(stretches(row.getString("counted"))),
+                                row.getInt("unidentified"),
+                                row.getLong("counted_height"),
+                                row.getLong("counted_at")))
                 .stream()
                 .findFirst()
                 .orElse(Count.NONE);
@@ -151,7 +154,7 @@ public class DespatchRepository {
     /** The order number by the name of each certified entry. */
     Map<String, String> entries(String id) {
         return Sql.of("SELECT entry, order_number FROM despatch_entry WHERE despatch_id = ? AND entry <> ''", id)
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .list(session, row -> Map.entry(row.getString("entry"), row.getString("order_number")))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
@@ -222,8 +225,10 @@ public class DespatchRepository {
     List<String> nameDecidedEntries() {
         List<Decided> decided = Sql.of(
                         "SELECT e.id, e.despatch_id, IF(o.state = 'FINAL', CONCAT(o.batch_id, ':', o.first_entry + e.statement_index), '')"
-                                + " FROM despatch_entry e STRAIGHT_JOIN outbox o ON o.id = e.outbox_id WHERE e.entry IS NULL AND o.state IN ('FINAL', 'REFUSED')")
-                .list(session, row -> new Decided(row.getLong(1), row.getString(2), row.getString(3)));
+                                + " AS entry FROM despatch_entry e STRAIGHT_JOIN outbox o ON o.id = e.outbox_id WHERE e.entry IS NULL AND o.state IN ('FINAL', 'REFUSED')")
+                .list(
+                        session,
+                        row -> new Decided(row.getLong("id"), row.getString("despatch_id"), row.getString("entry")));
         decided.forEach(one -> Sql.of("UPDATE despatch_entry SET entry = ? WHERE id = ?", one.entry(), one.id())
                 .execute(session));
         return decided.stream().map(Decided::despatch).distinct().toList();

@@ -78,7 +78,9 @@ class DespatchStepQueries {
         return Pieces.of(Sql.of("SELECT ref, first_index, last_index FROM ?", source)
                 .list(
                         session,
-                        row -> new Pieces.Stretch(row.getString(1), new Run.Span(row.getInt(2), row.getInt(3)))));
+                        row -> new Pieces.Stretch(
+                                row.getString("ref"),
+                                new Run.Span(row.getInt("first_index"), row.getInt("last_index")))));
     }
 
     /** For each batch, the range from its first piece to its last. */

@@ -19,7 +19,10 @@ class LabelDesignRepository {
 
     List<DesigningLabels.Saved> all() {
         return Sql.of("SELECT id, design FROM label_design ORDER BY changed_at DESC, id")
-                .list(session, row -> new DesigningLabels.Saved(row.getString(1), LabelDesign.parse(row.getString(2))));
+                .list(
+                        session,
+                        row -> new DesigningLabels.Saved(
+                                row.getString("id"), LabelDesign.parse(row.getString("design"))));
     }
 
     void store(String savedId, String stored, long now) {

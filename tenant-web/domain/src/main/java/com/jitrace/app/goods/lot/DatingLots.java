@@ -100,22 +100,22 @@ public class DatingLots {
 
     private List<LotRow> rows(Sql source) {
         Sql query = Sql.of(
-                "SELECT l.id, p.id, p.name, p.gtin, l.label, l.made_on, l.expires_on, l.best_before, ?, ?, l.attributes FROM ?",
+                "SELECT l.id, p.id AS product_id, p.name, p.gtin, l.label, l.made_on, l.expires_on, l.best_before, ? AS items, ? AS unsold, l.attributes FROM ?",
                 LotQueries.items(true),
                 LotQueries.items(false),
                 source);
         return unitOfWork.inTransaction(() -> query.list(
                 session,
                 row -> new LotRow(
-                        row.getString(1),
-                        row.getString(2),
-                        row.getString(3),
-                        row.getString(4),
-                        row.getString(5),
-                        LotDays.of(row.getString(6), row.getString(7), row.getString(8)),
-                        row.getLong(9),
-                        row.getLong(10),
-                        StoredValues.read(row.getString(11)))));
+                        row.getString("id"),
+                        row.getString("product_id"),
+                        row.getString("name"),
+                        row.getString("gtin"),
+                        row.getString("label"),
+                        LotDays.of(row.getString("made_on"), row.getString("expires_on"), row.getString("best_before")),
+                        row.getLong("items"),
+                        row.getLong("unsold"),
+                        StoredValues.read(row.getString("attributes")))));
     }
 
     public ListRows<LotRow> page(ListQuery query) {

@@ -124,7 +124,7 @@ public class LotRepository {
         return Sql.of(
                         "SELECT id, label FROM production_lot WHERE label COLLATE utf8mb4_unicode_ci LIKE ? ORDER BY created_at, id",
                         alike)
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .list(session, row -> Map.entry(row.getString("id"), row.getString("label")))
                 .stream()
                 .filter(lot -> tidy(lot.getValue()).equalsIgnoreCase(tidy(label)))
                 .map(lot -> session.find(ProductionLot.class, lot.getKey()))
@@ -173,7 +173,7 @@ public class LotRepository {
     /** The printed labels of these lots by their ids. */
     public Map<String, String> labels(Collection<String> ids) {
         return Sql.of("SELECT id, label FROM production_lot WHERE id IN (?)", ids)
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .list(session, row -> Map.entry(row.getString("id"), row.getString("label")))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }

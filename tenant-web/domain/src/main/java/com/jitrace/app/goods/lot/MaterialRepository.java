@@ -29,7 +29,7 @@ public class MaterialRepository {
 
     private MaterialUnit of(Object product) {
         return Sql.of("SELECT unit FROM material WHERE product_id = ?", product)
-                .first(session, row -> MaterialUnit.valueOf(row.getString(1)))
+                .first(session, row -> MaterialUnit.valueOf(row.getString("unit")))
                 .orElse(MaterialUnit.PIECE);
     }
 

@@ -44,6 +44,6 @@ public class PictureRepository {
     }
 
     public List<byte[]> content(String hash) {
-        return Sql.of("SELECT content FROM picture WHERE hash = ?", hash).list(session, row -> row.getBytes(1));
+        return Sql.of("SELECT content FROM picture WHERE hash = ?", hash).list(session, row -> row.getBytes("content"));
     }
 }

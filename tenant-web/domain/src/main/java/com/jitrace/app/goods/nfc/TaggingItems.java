@@ -109,16 +109,16 @@ public class TaggingItems implements Decidable {
     private List<TagRange> ranges(Sql condition) {
         Sql ranges = Sql.of(
                 "SELECT id, ref, first_index, last_index, created_at, withdrawn_at, (SELECT COUNT(*) FROM tag_tap t WHERE t.ref = r.ref"
-                        + " AND t.item_index BETWEEN r.first_index AND r.last_index AND t.chips <> '') FROM tag_range r WHERE ?",
+                        + " AND t.item_index BETWEEN r.first_index AND r.last_index AND t.chips <> '') AS tapped FROM tag_range r WHERE ?",
                 condition);
         return unitOfWork.inTransaction(() -> ranges.list(
                 session,
                 row -> new TagRange(
-                        row.getString(1),
-                        new Selection.Range(row.getString(2), row.getInt(3), row.getInt(4)),
-                        row.getLong(5),
-                        row.getLong(6) > 0,
-                        row.getLong(7))));
+                        row.getString("id"),
+                        new Selection.Range(row.getString("ref"), row.getInt("first_index"), row.getInt("last_index")),
+                        row.getLong("created_at"),
+                        row.getLong("withdrawn_at") > 0,
+                        row.getLong("tapped"))));
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
@@ -144,9 +144,9 @@ public class TaggingItems implements Decidable {
                             session,
                             row -> Sql.of(
                                     "ref = ? AND first_index >= ? AND last_index <= ?",
-                                    row.getString(1),
-                                    row.getInt(2),
-                                    row.getInt(3)));
+                                    row.getString("ref"),
+                                    row.getInt("first_index"),
+                                    row.getInt("last_index")));
             within.forEach(range -> Sql.of(
                             "UPDATE tag_range SET withdrawn_at = ? WHERE withdrawn_at = 0 AND ?",
                             tagRangeRepository.changeTime(unitOfWork.now()),

@@ -101,7 +101,9 @@ class PrintOrderBook {
                                 "SELECT id, ordered_at FROM print_order WHERE ? ORDER BY ordered_at DESC, id LIMIT ?",
                                 visible,
                                 rowsMax)
-                        .list(session, row -> new Listed(party.tenant(), row.getString(1), row.getLong(2))));
+                        .list(
+                                session,
+                                row -> new Listed(party.tenant(), row.getString("id"), row.getLong("ordered_at"))));
     }
 
     /** Those of the orders that were placed together with this one whose files the user can download now. */

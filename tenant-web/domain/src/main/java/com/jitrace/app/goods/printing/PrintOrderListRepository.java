@@ -30,7 +30,7 @@ class PrintOrderListRepository {
                         "SELECT ref, items FROM print_order WHERE ref IN (?) AND printer = ? AND downloads > 0 AND withdrawn = 0",
                         refs,
                         partyId)
-                .list(session, row -> ItemRanges.parse(row.getString(1), row.getString(2)));
+                .list(session, row -> ItemRanges.parse(row.getString("ref"), row.getString("items")));
     }
 
     static List<PrintOrder> notWithdrawn(PrintOrderRepository rows, String ref) {
@@ -51,6 +51,6 @@ class PrintOrderListRepository {
         Sql reports = Sql.of(
                 "SELECT ref, wasted FROM print_order WHERE ref IN (?) AND accepted = 0 AND wasted <> ''",
                 released.refs());
-        return reports.list(session, row -> ItemRanges.parse(row.getString(1), row.getString(2)));
+        return reports.list(session, row -> ItemRanges.parse(row.getString("ref"), row.getString("wasted")));
     }
 }

@@ -32,6 +32,6 @@ class PrintingQueries {
         return Sql.of(
                         "SELECT party_id, name FROM partner WHERE party_id IN (?) ORDER BY name",
                         PrintOrderRepository.authorisedParties(now))
-                .list(session, row -> new Partners.Addressee(row.getString(1), row.getString(2)));
+                .list(session, row -> new Partners.Addressee(row.getString("party_id"), row.getString("name")));
     }
 }

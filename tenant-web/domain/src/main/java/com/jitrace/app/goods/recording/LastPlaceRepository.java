@@ -19,7 +19,7 @@ class LastPlaceRepository {
 
     List<PlaceInput> find(String accountId) {
         return Sql.of("SELECT region, city FROM last_place WHERE account_id = ?", accountId)
-                .list(session, row -> new PlaceInput(row.getString(1), row.getString(2)));
+                .list(session, row -> new PlaceInput(row.getString("region"), row.getString("city")));
     }
 
     void store(String accountId, String region, String city) {

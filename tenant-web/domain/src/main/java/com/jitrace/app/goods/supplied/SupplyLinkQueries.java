@@ -106,7 +106,7 @@ public class SupplyLinkQueries {
     /** In milliseconds since 1970; empty while the supply stands. */
     public Optional<Long> voidedAt(Pairing pairs) {
         return Sql.of("SELECT voided_at FROM supply_link WHERE stand_in_ref = ? AND voided_at > 0", pairs.standInRef())
-                .first(session, row -> row.getLong(1));
+                .first(session, row -> row.getLong("voided_at"));
     }
 
     private static Sql standing(String ref, Run.Span items) {

@@ -149,7 +149,7 @@ public class VisibleTransportQueries {
         Optional<OrganisationId> found = Optional.ofNullable(brands.getIfPresent(id))
                 .or(() -> unitOfWork.inControlDatabase(
                         () -> Sql.of("SELECT brand_id FROM transport_brand WHERE id = ?", Sql.ascii(id))
-                                .first(session, row -> new OrganisationId(row.getString(1)))));
+                                .first(session, row -> new OrganisationId(row.getString("brand_id")))));
         found.ifPresent(brand -> brands.put(id, brand));
         return found;
     }

@@ -84,7 +84,7 @@ public class UnitLabelRepository {
         Map<String, String> newest = new HashMap<>();
         if (!numbers.isEmpty()) {
             Sql.of("SELECT sscc, unit_id FROM unit_label WHERE sscc IN (?) ORDER BY created_at", numbers.values())
-                    .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                    .list(session, row -> Map.entry(row.getString("sscc"), row.getString("unit_id")))
                     .forEach(label -> newest.put(label.getKey(), label.getValue()));
         }
         Map<String, String> units = new LinkedHashMap<>();
@@ -105,7 +105,7 @@ public class UnitLabelRepository {
     public Map<String, String> numbers(Collection<String> units) {
         Map<String, String> numbers = new HashMap<>();
         Sql.of("SELECT unit_id, sscc FROM unit_label WHERE unit_id IN (?)", units)
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .list(session, row -> Map.entry(row.getString("unit_id"), row.getString("sscc")))
                 .forEach(label -> numbers.put(label.getKey(), label.getValue()));
         return numbers;
     }

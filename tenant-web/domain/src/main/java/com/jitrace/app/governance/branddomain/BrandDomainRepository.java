@@ -26,7 +26,9 @@ class BrandDomainRepository {
                 .list(
                         session,
                         row -> new BrandDomain(
-                                row.getString(1), row.getString(2), BrandDomain.DomainState.valueOf(row.getString(3))));
+                                row.getString("name"),
+                                row.getString("token"),
+                                BrandDomain.DomainState.valueOf(row.getString("state"))));
     }
 
     void moveTo(BrandDomain domain, String brand, BrandDomain.DomainState next) {
@@ -45,15 +47,15 @@ class BrandDomainRepository {
 
     Map<String, ServedDomains.ServedDomain> served(BaseUrl platform) {
         return Sql.of(
-                        "SELECT d.name, o.id, o.name, d.state <> 'VALIDATED' FROM brand_domain d JOIN organisation o ON o.id = d.organisation_id WHERE d.validated_name IS NOT NULL")
+                        "SELECT d.name, o.id, o.name AS brand_name, d.state <> 'VALIDATED' AS reached FROM brand_domain d JOIN organisation o ON o.id = d.organisation_id WHERE d.validated_name IS NOT NULL")
                 .list(
                         session,
                         row -> new ServedDomains.ServedDomain(
-                                row.getString(1),
-                                platform.withHost(row.getString(1)),
-                                new OrganisationId(row.getString(2)),
-                                row.getString(3),
-                                row.getBoolean(4)))
+                                row.getString("name"),
+                                platform.withHost(row.getString("name")),
+                                new OrganisationId(row.getString("id")),
+                                row.getString("brand_name"),
+                                row.getBoolean("reached")))
                 .stream()
                 .collect(Collectors.toUnmodifiableMap(ServedDomains.ServedDomain::name, domain -> domain));
     }

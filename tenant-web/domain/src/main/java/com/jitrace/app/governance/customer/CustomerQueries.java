@@ -30,7 +30,10 @@ class CustomerQueries {
                         .list(
                                 session,
                                 row -> new LicenceBalance.HeldLicence(
-                                        row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4))),
+                                        row.getString("id"),
+                                        row.getLong("granted"),
+                                        row.getLong("issued"),
+                                        row.getLong("until_time"))),
                 now);
     }
 

@@ -36,7 +36,7 @@ class CustomerStateRepository {
 
     List<OrganisationId> operators() {
         return Sql.of("SELECT id FROM organisation WHERE kind = 'OPERATOR'")
-                .list(session, row -> new OrganisationId(row.getString(1)));
+                .list(session, row -> new OrganisationId(row.getString("id")));
     }
 
     List<String> sentWarning(String column) {

@@ -72,6 +72,10 @@ class LicencePlanRepository {
                 .list(
                         session,
                         row -> new LicencePlan(
-                                row.getString(1), row.getString(2), row.getLong(3), row.getInt(4), row.getString(5)));
+                                row.getString("id"),
+                                row.getString("name"),
+                                row.getLong("codes"),
+                                row.getInt("days"),
+                                row.getString("price")));
     }
 }

@@ -15,7 +15,7 @@ class LicenceRequestRepository {
     private static final String QUERY = """
         SELECT o.id, o.name, r.plan_id, r.codes, r.days, r.asked_by, r.asked_at,
           EXISTS (SELECT 1 FROM proposal p WHERE p.kind = 'LICENCE' AND p.created_at >= r.asked_at AND INSTR(p.content, o.id) > 0
-            AND (p.state IN ('READY', 'SENT') OR p.state = 'OPEN' AND p.expires_at >= ?))
+            AND (p.state IN ('READY', 'SENT') OR p.state = 'OPEN' AND p.expires_at >= ?)) AS proposed
         FROM licence_request r JOIN organisation o ON o.id = r.organisation_id WHERE o.ended = 0 AND ? ORDER BY r.asked_at, o.name""";
 
     private final Session session;
@@ -62,13 +62,13 @@ class LicenceRequestRepository {
                 .list(
                         session,
                         row -> new OpenLicenceRequest(
-                                row.getString(1),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getLong(4),
-                                row.getInt(5),
-                                row.getString(6),
-                                row.getLong(7),
-                                row.getBoolean(8)));
+                                row.getString("id"),
+                                row.getString("name"),
+                                row.getString("plan_id"),
+                                row.getLong("codes"),
+                                row.getInt("days"),
+                                row.getString("asked_by"),
+                                row.getLong("asked_at"),
+                                row.getBoolean("proposed")));
     }
 }

@@ -23,10 +23,10 @@ class LegalPageRepository {
                 .list(
                         session,
                         row -> new LegalText(
-                                LegalKind.valueOf(row.getString(1)),
-                                Language.named(row.getString(2)).orElseThrow(),
-                                row.getString(3),
-                                row.getLong(4)));
+                                LegalKind.valueOf(row.getString("kind")),
+                                Language.named(row.getString("language")).orElseThrow(),
+                                row.getString("content"),
+                                row.getLong("changed_at")));
     }
 
     void storeOrDelete(String content, LegalKind kind, Language language, long now) {

@@ -31,7 +31,7 @@ class OwnKeyQueries {
                         "SELECT id, name FROM product WHERE id IN (?) UNION SELECT party_id, name FROM partner WHERE party_id IN (?)",
                         ids,
                         ids)
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .list(session, row -> Map.entry(row.getString("id"), row.getString("name")))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }

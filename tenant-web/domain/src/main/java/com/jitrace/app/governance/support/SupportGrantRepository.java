@@ -25,7 +25,11 @@ class SupportGrantRepository {
         return Sql.of(IN_FORCE, Sql.ascii(brand), now)
                 .list(
                         session,
-                        row -> new SupportGrant(row.getString(1), row.getString(2), row.getString(3), row.getLong(4)))
+                        row -> new SupportGrant(
+                                row.getString("id"),
+                                row.getString("name"),
+                                row.getString("display_name"),
+                                row.getLong("ends_at")))
                 .stream()
                 .findFirst();
     }

@@ -61,7 +61,7 @@ class TerritoryRepository {
     /** The rows whose replaced authorisations are due to be revoked; each is returned once. */
     List<TerritoryRow> takeDue(long now) {
         List<Long> ids = Sql.of("SELECT id FROM territory WHERE revoke_at BETWEEN 1 AND ? FOR UPDATE", now)
-                .list(session, row -> row.getLong(1));
+                .list(session, row -> row.getLong("id"));
         Sql.of("UPDATE territory SET revoke_at = 0 WHERE id IN (?)", ids).execute(session);
         return rows(Sql.of("id IN (?)", ids));
     }

@@ -79,7 +79,7 @@ class ListedPartnerRepository {
 
     Optional<byte[]> seed(OrganisationId brand, String party) {
         return Sql.of("SELECT wrapped_seed FROM listed_partner WHERE party_id = ?", party)
-                .first(session, row -> row.getBytes(1))
+                .first(session, row -> row.getBytes("wrapped_seed"))
                 .map(wrapped -> keyring.unwrapSecret(brand, SEED, party, wrapped));
     }
 

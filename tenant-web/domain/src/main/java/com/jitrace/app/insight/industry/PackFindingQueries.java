@@ -55,14 +55,14 @@ public class PackFindingQueries {
                         session,
                         row -> new StoredFinding(
                                 new PackFinding(
-                                        row.getString(1),
-                                        Finding.Severity.valueOf(row.getString(2)),
-                                        row.getString(3),
-                                        new Translated(row.getString(4), row.getString(5))),
-                                row.getString(6),
-                                row.getLong(7),
-                                row.getString(8),
-                                row.getLong(9)));
+                                        row.getString("pack"),
+                                        Finding.Severity.valueOf(row.getString("severity")),
+                                        row.getString("code"),
+                                        new Translated(row.getString("text_en"), row.getString("text_zh"))),
+                                row.getString("goods"),
+                                row.getLong("items"),
+                                row.getString("author"),
+                                row.getLong("found_at")));
     }
 
     public ListRows<StoredFinding> page(ListQuery query) {

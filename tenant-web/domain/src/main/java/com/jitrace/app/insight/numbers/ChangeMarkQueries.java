@@ -133,9 +133,9 @@ public class ChangeMarkQueries {
             List<Long> leaves = Sql.of(
                             "SELECT leaf_index FROM rm_event WHERE part = 0 AND (from_party = '' OR to_party <> author) ORDER BY leaf_index DESC LIMIT ?",
                             NEWEST_MAX)
-                    .list(session, row -> row.getLong(1));
+                    .list(session, row -> row.getLong("leaf_index"));
             return Sql.of(
-                            "SELECT block_time, act, author, to_party, ref, region, SUM(last_index - first_index + 1), leaf_index FROM rm_event"
+                            "SELECT block_time, act, author, to_party, ref, region, SUM(last_index - first_index + 1) AS items, leaf_index FROM rm_event"
                                     + " WHERE leaf_index IN (?) GROUP BY leaf_index, block_time, act, author, to_party, ref, region"
                                     + " ORDER BY leaf_index DESC, ref LIMIT ?",
                             leaves,
@@ -143,14 +143,14 @@ public class ChangeMarkQueries {
                     .list(
                             session,
                             row -> new Happening(
-                                    row.getLong(1),
-                                    row.getString(2),
-                                    row.getString(3),
-                                    row.getString(4),
-                                    row.getString(5),
-                                    row.getString(6),
-                                    row.getLong(7),
-                                    row.getLong(8)));
+                                    row.getLong("block_time"),
+                                    row.getString("act"),
+                                    row.getString("author"),
+                                    row.getString("to_party"),
+                                    row.getString("ref"),
+                                    row.getString("region"),
+                                    row.getLong("items"),
+                                    row.getLong("leaf_index")));
         });
     }
 }

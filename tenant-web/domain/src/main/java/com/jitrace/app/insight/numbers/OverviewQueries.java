@@ -124,7 +124,7 @@ public class OverviewQueries {
     public List<CheckedItem> oftenChecked(String product) {
         Sql query = Sql.of(
                 "SELECT s.ref, s.item_index, s.checks, (SELECT COUNT(DISTINCT region) FROM item_check c WHERE c.ref = s.ref"
-                        + " AND c.item_index = s.item_index AND c.region <> '') FROM (SELECT * FROM item_check_sum"
+                        + " AND c.item_index = s.item_index AND c.region <> '') AS regions FROM (SELECT * FROM item_check_sum"
                         + " WHERE checks >= ? AND ? ORDER BY checks DESC LIMIT ?) s ORDER BY s.checks DESC, s.ref, s.item_index",
                 CHECKS_MIN,
                 goodsNameQueries.batches("", product),
@@ -133,7 +133,11 @@ public class OverviewQueries {
                 user.required().organisation(),
                 () -> query.list(
                         session,
-                        row -> new CheckedItem(row.getString(1), row.getInt(2), row.getInt(3), row.getInt(4))));
+                        row -> new CheckedItem(
+                                row.getString("ref"),
+                                row.getInt("item_index"),
+                                row.getInt("checks"),
+                                row.getInt("regions"))));
     }
 
     /** The checks of an item; none unless it is the signed-in brand's. */

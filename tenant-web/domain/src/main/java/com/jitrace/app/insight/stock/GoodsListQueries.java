@@ -169,7 +169,7 @@ public class GoodsListQueries {
         return databases
                 .inTransaction(
                         user.required().organisation(),
-                        () -> query.list(session, row -> Map.entry(group(row), row.getString(6))))
+                        () -> query.list(session, row -> Map.entry(group(row), row.getString("label"))))
                 .stream()
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
@@ -248,7 +248,8 @@ public class GoodsListQueries {
 
     private List<GoodsRow> rows(Sql movable, Sql source) {
         return Sql.of(
-                        "SELECT " + GoodsOrder.KEY + ", items, since, ?, usual_millis, ?, ? FROM ?",
+                        "SELECT " + GoodsOrder.KEY
+                                + ", items, since, ? AS late, usual_millis, ? AS movable, ? AS delivered FROM ?",
                         arrivals().isLate(),
                         movable,
                         arrivals().isDelivered(),
@@ -257,12 +258,12 @@ public class GoodsListQueries {
                         session,
                         row -> new GoodsRow(
                                 group(row),
-                                row.getInt(6),
-                                row.getLong(7),
-                                row.getBoolean(8),
-                                row.getLong(9),
-                                row.getBoolean(10),
-                                row.getBoolean(11)));
+                                row.getInt("items"),
+                                row.getLong("since"),
+                                row.getBoolean("late"),
+                                row.getLong("usual_millis"),
+                                row.getBoolean("movable"),
+                                row.getBoolean("delivered")));
     }
 
     static GoodsGroup group(ResultSet row) throws SQLException {

@@ -134,7 +134,10 @@ public class GoodsNameQueries {
                                 .list(
                                         session,
                                         row -> new BatchProduct(
-                                                self, row.getString(1), row.getString(2), row.getString(3)))
+                                                self,
+                                                row.getString("id"),
+                                                row.getString("name"),
+                                                row.getString("unit")))
                                 .stream()
                                 .collect(Collectors.toUnmodifiableMap(BatchProduct::id, product -> product))));
     }
@@ -152,12 +155,12 @@ public class GoodsNameQueries {
                             () -> query.list(
                                     session,
                                     row -> Map.entry(
-                                            row.getString(1),
+                                            row.getString("ref"),
                                             new BatchProduct(
                                                     party.tenant(),
-                                                    row.getString(2),
-                                                    row.getString(3),
-                                                    row.getString(4)))))
+                                                    row.getString("id"),
+                                                    row.getString("name"),
+                                                    row.getString("unit")))))
                     .forEach(one -> all.put(one.getKey(), one.getValue()));
         }
         return all;

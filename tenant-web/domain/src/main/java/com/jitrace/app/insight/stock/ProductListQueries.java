@@ -120,7 +120,9 @@ public class ProductListQueries {
     /** Every product that is not withdrawn, by name. */
     public List<ProductName> names() {
         return read(() -> Sql.of("SELECT id, gtin, name FROM product WHERE withdrawn = 0 ORDER BY name, id")
-                .list(session, row -> new ProductName(row.getString(1), row.getString(2), row.getString(3))));
+                .list(
+                        session,
+                        row -> new ProductName(row.getString("id"), row.getString("gtin"), row.getString("name"))));
     }
 
     public long productCount() {
@@ -146,22 +148,23 @@ public class ProductListQueries {
     public List<OrderName> certifiedOrders() {
         return read(() -> Sql.of(
                         "SELECT b.ref, p.name FROM rm_batch b JOIN product p ON p.id = b.product_id ORDER BY b.leaf_index DESC")
-                .list(session, row -> new OrderName(row.getString(1), row.getString(2))));
+                .list(session, row -> new OrderName(row.getString("ref"), row.getString("name"))));
     }
 
     /** By the order, for those that have such items. */
     public Map<String, Unreleased> unreleased() {
-        String last = " FROM rm_run r WHERE r.ref = h.ref AND r.status = 'issued' ORDER BY r.first_index DESC LIMIT 1)";
+        String last =
+                " FROM rm_run r WHERE r.ref = h.ref AND r.status = 'issued' ORDER BY r.first_index DESC LIMIT 1) AS first AS last";
         Sql query = Sql.of("SELECT h.ref, (SELECT r.first_index" + last + ", (SELECT r.last_index" + last
-                + ", SUM(h.items) FROM rm_holding h WHERE h.status = 'issued' GROUP BY h.ref");
+                + ", SUM(h.items) AS others FROM rm_holding h WHERE h.status = 'issued' GROUP BY h.ref");
         return read(() -> query.list(
                         session,
                         row -> Map.entry(
-                                row.getString(1),
+                                row.getString("ref"),
                                 new Unreleased(
-                                        row.getInt(2),
-                                        row.getInt(3),
-                                        row.getLong(4) - (row.getInt(3) - row.getInt(2) + 1)))))
+                                        row.getInt("first"),
+                                        row.getInt("last"),
+                                        row.getLong("others") - (row.getInt("last") - row.getInt("first") + 1)))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
@@ -187,7 +190,7 @@ public class ProductListQueries {
     /** The names of these products by their id. */
     public Map<String, String> names(Collection<String> ids) {
         return read(() -> Sql.of("SELECT id, name FROM product WHERE id IN (?)", ids)
-                        .list(session, row -> Map.entry(row.getString(1), row.getString(2))))
+                        .list(session, row -> Map.entry(row.getString("id"), row.getString("name"))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }

@@ -34,7 +34,7 @@ public class SecurityEventRepository {
     List<Long> idsBefore(long before, String words, String kind, int rows, int rowsMax) {
         Sql wanted = Sql.of("id < ? AND ?", before, matching(words, kind));
         return Sql.of("SELECT id FROM security_event WHERE ? ORDER BY id DESC LIMIT ?", wanted, Math.min(rows, rowsMax))
-                .list(session, row -> row.getLong(1));
+                .list(session, row -> row.getLong("id"));
     }
 
     List<SecurityEvent> findNewestFirst(List<Long> ids) {

@@ -116,13 +116,16 @@ public class Sponsors {
         Sql team = Sql.of("SELECT t.id FROM account t WHERE t.organisation_id = ?", member.organisationId());
         Sql recent = Sql.of("sponsored_at > ? AND sponsor_id IN (?)", since(), team);
         return new Ties(Sql.of(
-                        "SELECT id, sponsor_id, FALSE FROM account WHERE organisation_id = ? AND ?"
+                        "SELECT id, sponsor_id, FALSE AS by_reset FROM account WHERE organisation_id = ? AND ?"
                                 + " UNION SELECT account_id, sponsor_id, TRUE FROM account_reset WHERE account_id IN (?) AND ?",
                         member.organisationId(),
                         recent,
                         team,
                         recent)
-                .list(session, row -> new Sponsorship(row.getString(1), row.getString(2), row.getBoolean(3))));
+                .list(
+                        session,
+                        row -> new Sponsorship(
+                                row.getString("id"), row.getString("sponsor_id"), row.getBoolean("by_reset"))));
     }
 
     private long since() {

@@ -48,7 +48,10 @@ public class FailedSignInRepository {
             long all = Sql.of("SELECT SUM(tries) FROM wrong_try WHERE name_hash = ?", hash)
                     .number(session);
             long wait = Sql.of("SELECT tries, last_at FROM wrong_try WHERE name_hash = ? AND net = ?", hash, net)
-                    .list(session, row -> delaySeconds(row.getInt(1), all) - Math.max(0, now - row.getLong(2)) / 1000)
+                    .list(
+                            session,
+                            row -> delaySeconds(row.getInt("tries"), all)
+                                    - Math.max(0, now - row.getLong("last_at")) / 1000)
                     .getFirst();
             if (wait <= 0) {
                 Sql.of(

@@ -87,7 +87,7 @@ public class DomainEventRepository {
         List<Long> ids = Sql.of(
                         "SELECT id FROM domain_event WHERE number IS NULL ORDER BY id LIMIT ?",
                         ROWS_PER_TRANSACTION_MAX)
-                .list(session, row -> row.getLong(1));
+                .list(session, row -> row.getLong("id"));
         if (!ids.isEmpty()) {
             long shift = last + 1 - ids.getFirst();
             // without the hint the server may scan a small table, and wait for the rows of open transactions
@@ -112,7 +112,7 @@ public class DomainEventRepository {
                         "SELECT number FROM (SELECT number, happened_at FROM domain_event WHERE number IS NOT NULL ORDER BY number LIMIT ?) oldest WHERE happened_at < ?",
                         ROWS_PER_TRANSACTION_MAX,
                         before)
-                .list(session, row -> row.getLong(1));
+                .list(session, row -> row.getLong("number"));
         if (!numbers.isEmpty()) {
             Sql.of("DELETE FROM event_retry WHERE number IN (?)", numbers).execute(session);
             Sql.of("DELETE FROM domain_event WHERE number IN (?)", numbers).execute(session);
@@ -135,7 +135,7 @@ public class DomainEventRepository {
     List<String> withNewEvents(Map<String, Long> cursors, List<Subscriber> candidates) {
         List<Map.Entry<String, Long>> events = Sql.of(
                         "? LIMIT ?", newEvents(candidates, cursors), Subscribers.EVENTS_PER_QUERY_MAX)
-                .list(session, row -> Map.entry(row.getString(1), row.getLong(2)));
+                .list(session, row -> Map.entry(row.getString("type"), row.getLong("number")));
         List<String> names = new ArrayList<>();
         List<Subscriber> others = new ArrayList<>();
         for (Subscriber one : candidates) {
@@ -174,7 +174,7 @@ public class DomainEventRepository {
                         session,
                         row -> Math.max(
                                 startedAt + notAfterStart.toMillis(),
-                                row.getLong(1)
+                                row.getLong("happened_at")
                                         + DomainEventRepository.KEPT
                                                 .plus(lateBy)
                                                 .toMillis()))

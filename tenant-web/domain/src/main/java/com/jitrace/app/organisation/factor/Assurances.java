@@ -65,14 +65,17 @@ public class Assurances {
     Level read(String sessionHash) {
         return databases
                 .inControlTransaction(() -> Sql.of("""
-                SELECT EXISTS (SELECT 1 FROM factor f WHERE f.account_id = a.id), o.requires_factor, s.confirmed_at, a.subject_hash
+                SELECT EXISTS (SELECT 1 FROM factor f WHERE f.account_id = a.id) AS has_factor, o.requires_factor, s.confirmed_at, a.subject_hash
                 FROM kept_session s JOIN account a ON a.id = s.account_id JOIN organisation o ON o.id = a.organisation_id
                 WHERE s.secret_hash = ?""", sessionHash)
                         .list(
                                 session,
-                                row -> row.getString(4) != null
+                                row -> row.getString("subject_hash") != null
                                         ? Level.FEDERATED
-                                        : level(row.getBoolean(1), row.getBoolean(2), row.getLong(3))))
+                                        : level(
+                                                row.getBoolean("has_factor"),
+                                                row.getBoolean("requires_factor"),
+                                                row.getLong("confirmed_at"))))
                 .stream()
                 .findFirst()
                 .orElse(Level.ENDED);

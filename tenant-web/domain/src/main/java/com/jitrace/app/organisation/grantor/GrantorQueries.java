@@ -37,7 +37,7 @@ public class GrantorQueries {
                                 session,
                                 row -> new Grantor(
                                         who.accountId(),
-                                        row.getInt(1),
+                                        row.getInt("generation"),
                                         Caller.current().keyLine())))
                 .stream()
                 .findFirst();

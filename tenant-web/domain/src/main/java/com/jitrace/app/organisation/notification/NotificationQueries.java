@@ -26,7 +26,7 @@ class NotificationQueries {
                         entry.accountId(),
                         entry.id(),
                         SIGN_INS_COMPARED_MAX)
-                .list(session, row -> new Caller(row.getString(1)).net());
+                .list(session, row -> new Caller(row.getString("address")).net());
         return !known.isEmpty() && !known.contains(new Caller(entry.address()).net());
     }
 }

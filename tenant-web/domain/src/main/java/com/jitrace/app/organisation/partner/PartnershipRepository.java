@@ -49,7 +49,7 @@ public class PartnershipRepository {
     /** Empty for the brand itself and for strangers. */
     public Optional<String> name(String party) {
         return Sql.of("SELECT name FROM partner WHERE party_id = ?", Sql.ascii(party))
-                .first(session, row -> row.getString(1));
+                .first(session, row -> row.getString("name"));
     }
 
     public Set<String> calledSilentAmong(Collection<String> parties) {
@@ -155,8 +155,10 @@ public class PartnershipRepository {
                 .list(
                         session,
                         row -> Map.entry(
-                                row.getString(1),
-                                new StoredState(PartnershipState.valueOf(row.getString(2)), row.getBoolean(3))));
+                                row.getString("party_id"),
+                                new StoredState(
+                                        PartnershipState.valueOf(row.getString("state")),
+                                        row.getBoolean("never_accepted"))));
     }
 
     void markAccepted(String partyId) {

@@ -68,14 +68,14 @@ class StoredProviders implements LastingAccess {
                                 row -> new Setup(
                                         new IdentityProvider(
                                                 ProviderKind.valueOf(row.getString("kind")),
-                                                row.getString(1),
-                                                row.getString(2),
-                                                sealing.open(SECRET, id, row.getString(3)),
-                                                row.getString(4),
+                                                row.getString("issuer"),
+                                                row.getString("client_id"),
+                                                sealing.open(SECRET, id, row.getString("sealed_secret")),
+                                                row.getString("scopes"),
                                                 row.getString("group_claim"),
-                                                groups(row.getString(5))),
-                                        new Grantor(row.getString(6), row.getInt("generation"), ""),
-                                        row.getLong(7))))
+                                                groups(row.getString("group_roles"))),
+                                        new Grantor(row.getString("set_by"), row.getInt("generation"), ""),
+                                        row.getLong("set_at"))))
                 .stream()
                 .findFirst();
     }
@@ -148,9 +148,9 @@ class StoredProviders implements LastingAccess {
                     .list(
                             session,
                             row -> new Standing(
-                                    sealing.open(TOKEN, accountId, row.getString(1)),
-                                    row.getLong(2),
-                                    now - row.getLong(3) >= period.toMillis()))
+                                    sealing.open(TOKEN, accountId, row.getString("sealed_token")),
+                                    row.getLong("vouched_at"),
+                                    now - row.getLong("asked_at") >= period.toMillis()))
                     .stream()
                     .findFirst();
             if (found.filter(Standing::due).isPresent()) {

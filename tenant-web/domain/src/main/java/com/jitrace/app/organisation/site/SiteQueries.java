@@ -126,7 +126,7 @@ public class SiteQueries {
     /** The time zone of the organisation in whose database the session works. */
     public ZoneId zone() {
         return ZoneId.of(Sql.of("SELECT zone FROM console_zone WHERE zone <> ''")
-                .first(session, row -> row.getString(1))
+                .first(session, row -> row.getString("zone"))
                 .orElse("UTC"));
     }
 }

@@ -85,16 +85,16 @@ public class SiteRepository {
 
     private static Site site(ResultSet row) throws SQLException {
         return new Site(
-                row.getString(1),
-                row.getString(2),
-                Site.Kind.valueOf(row.getString(3)),
-                row.getString(4),
-                row.getString(5),
-                row.getString(6),
-                row.getString(7),
-                row.getString(8),
-                row.getBoolean(9),
-                !row.getBoolean(10));
+                row.getString("id"),
+                row.getString("party"),
+                Site.Kind.valueOf(row.getString("kind")),
+                row.getString("name"),
+                row.getString("region"),
+                row.getString("city"),
+                row.getString("gln"),
+                row.getString("link"),
+                row.getBoolean("closed"),
+                !row.getBoolean("copied"));
     }
 
     /** A query for the countries of the organisation's own open sites, as one text with blanks between them. */
@@ -113,7 +113,7 @@ public class SiteRepository {
 
     List<Map.Entry<String, String>> staff() {
         return Sql.of("SELECT account_id, site_id FROM site_staff")
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)));
+                .list(session, row -> Map.entry(row.getString("account_id"), row.getString("site_id")));
     }
 
     void assignStaff(Optional<Site> found, String account) {

@@ -91,7 +91,7 @@ public class OrganisationActivity {
                         "SELECT o.id FROM organisation_activity a JOIN organisation o ON o.id = a.organisation_id WHERE a.used_until > ? AND o.kind = ?",
                         clock.millis(),
                         Organisation.Kind.BRAND.name())
-                .list(session, row -> new OrganisationId(row.getString(1))));
+                .list(session, row -> new OrganisationId(row.getString("id"))));
     }
 
     /** Makes every organisation due. */
@@ -114,7 +114,10 @@ public class OrganisationActivity {
                         "SELECT a.organisation_id, a.used_until FROM organisation_activity a JOIN organisation o ON o.id = a.organisation_id WHERE ? ORDER BY a.used_until DESC LIMIT ?",
                         wanted,
                         DUE_ROWS_MAX)
-                .list(session, row -> new Mark(new OrganisationId(row.getString(1)), row.getLong(2))));
+                .list(
+                        session,
+                        row -> new Mark(
+                                new OrganisationId(row.getString("organisation_id")), row.getLong("used_until"))));
     }
 
     /**

@@ -248,7 +248,7 @@ public class Organisations {
         return databases
                 .control(session -> Sql.of(
                                 "SELECT id, prefixes FROM organisation WHERE prefixes <> '' ORDER BY created_at, id")
-                        .list(session, row -> Map.entry(row.getString(1), row.getString(2))))
+                        .list(session, row -> Map.entry(row.getString("id"), row.getString("prefixes"))))
                 .stream()
                 .filter(brand -> test.test(brand.getValue()))
                 .flatMap(brand -> find(new OrganisationId(brand.getKey())).stream())

@@ -24,12 +24,13 @@ class Placements {
     /** Throws like a database that does not answer while the organisation is being moved, or if this node does not know its server. */
     Placement read(OrganisationId organisation) {
         Sql query = Sql.of(
-                "SELECT server, moves, stage IN ('COPYING', 'COPIED') FROM placement WHERE organisation_id = ?",
+                "SELECT server, moves, stage IN ('COPYING', 'COPIED') AS moving FROM placement WHERE organisation_id = ?",
                 organisation.value());
         List<Row> rows = databases.readControl(session -> query.list(
                 session,
                 row -> new Row(
-                        new Placement(organisation.databaseName(), row.getInt(1), row.getInt(2)), row.getBoolean(3))));
+                        new Placement(organisation.databaseName(), row.getInt("server"), row.getInt("moves")),
+                        row.getBoolean("moving"))));
         if (rows.isEmpty()) {
             return Placement.initial(organisation, DatabaseServers.FIRST);
         }

@@ -22,10 +22,10 @@ public class PassportPermitRepository {
                 .list(
                         session,
                         row -> new PassportPermit(
-                                row.getString(1),
-                                row.getString(2),
-                                List.of(row.getString(3).split(" ", -1)),
-                                row.getBoolean(4)));
+                                row.getString("party"),
+                                row.getString("pack"),
+                                List.of(row.getString("field_ids").split(" ", -1)),
+                                row.getBoolean("models_and_lots")));
     }
 
     public void delete(Sql condition) {

@@ -32,12 +32,12 @@ class PassportGrantRepository {
                 .list(
                         session,
                         row -> new PassportGrant(
-                                row.getString(1),
-                                row.getString(2),
-                                Audience.valueOf(row.getString(3)),
-                                row.getString(4),
-                                row.getLong(5),
-                                row.getLong(6),
+                                row.getString("id"),
+                                row.getString("holder"),
+                                Audience.valueOf(row.getString("audience")),
+                                row.getString("subject_name"),
+                                row.getLong("created_at"),
+                                row.getLong("ends_at"),
                                 Grantor.read(row)));
     }
 

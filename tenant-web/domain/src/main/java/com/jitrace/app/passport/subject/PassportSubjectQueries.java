@@ -25,9 +25,9 @@ class PassportSubjectQueries {
                         session,
                         row -> new PassportSubject(
                                 brand,
-                                row.getString(2),
+                                row.getString("name"),
                                 new ProductIdentifier(gtin, "", ""),
-                                List.of(row.getString(1))))
+                                List.of(row.getString("id"))))
                 .stream()
                 .findFirst();
     }

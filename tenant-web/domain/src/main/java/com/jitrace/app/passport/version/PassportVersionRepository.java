@@ -97,13 +97,13 @@ public class PassportVersionRepository {
                 pack)
                 .stream(session, row -> {
             Map<String, String> values = new HashMap<>();
-            StoredValues.read(GroupOpening.read(parsed(row.getString(2)), Audience.PUBLIC)
+            StoredValues.read(GroupOpening.read(parsed(row.getString("openings")), Audience.PUBLIC)
                             .getFirst()
                             .values())
                     .forEach((id, value) -> values.put(
                             texts.computeIfAbsent(id, same -> same), texts.computeIfAbsent(value, same -> same)));
             if (!values.isEmpty()) {
-                byIndex.put(PassportSubject.indexOf(row.getString(1)), Map.copyOf(values));
+                byIndex.put(PassportSubject.indexOf(row.getString("subject")), Map.copyOf(values));
             }
             return true;
         });
@@ -146,7 +146,10 @@ public class PassportVersionRepository {
                         millis,
                         FINAL,
                         HISTORY_ROWS_MAX)
-                .list(session, row -> new Revision(row.getLong(1), Granularity.valueOf(row.getString(2))));
+                .list(
+                        session,
+                        row -> new Revision(
+                                row.getLong("written_at"), Granularity.valueOf(row.getString("granularity"))));
     }
 
     private boolean exists(Sql condition) {
@@ -171,13 +174,13 @@ public class PassportVersionRepository {
                 .list(
                         session,
                         row -> new StoredRow(
-                                row.getString(1),
-                                parsed(row.getString(2)),
-                                GroupOpening.read(parsed(row.getString(3)), audience),
+                                row.getString("subject"),
+                                parsed(row.getString("header")),
+                                GroupOpening.read(parsed(row.getString("openings")), audience),
                                 new PassportVersion.Anchor(
-                                        row.getInt(4),
-                                        row.getInt(5),
-                                        row.getString(6),
+                                        row.getInt("anchor_index"),
+                                        row.getInt("anchor_size"),
+                                        row.getString("anchor_path"),
                                         Optional.ofNullable(row.getObject(7, Long.class)))))
                 .stream()
                 .map(row -> new PassportVersion(

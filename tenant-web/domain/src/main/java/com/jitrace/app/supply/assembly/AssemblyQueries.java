@@ -17,7 +17,7 @@ import org.hibernate.Session;
 @Dependent
 class AssemblyQueries {
     private static final String INSIDE = """
-        SELECT p.parent_index, b.product_id, SUM(IF(p.out_leaf = 0, p.part_last - p.part_first + 1, 0)), MAX(p.in_time)
+        SELECT p.parent_index, b.product_id, SUM(IF(p.out_leaf = 0, p.part_last - p.part_first + 1, 0)) AS pieces, MAX(p.in_time) AS at
         FROM rm_part p JOIN rm_batch b ON b.ref = p.part_ref
         WHERE p.parent_ref = ? AND p.parent_index BETWEEN ? AND ? GROUP BY p.parent_index, b.product_id
         UNION ALL
@@ -41,7 +41,13 @@ class AssemblyQueries {
 
     List<Integer> incomplete(List<Version> bills, String ref, Run.Span items) {
         return Sql.of(INSIDE, ref, items.first(), items.last(), ref + "/%", items.first(), items.last())
-                .list(session, row -> new Inside(row.getInt(1), row.getString(2), row.getLong(3), row.getLong(4)))
+                .list(
+                        session,
+                        row -> new Inside(
+                                row.getInt("parent_index"),
+                                row.getString("product_id"),
+                                row.getLong("pieces"),
+                                row.getLong("at")))
                 .stream()
                 .collect(Collectors.groupingBy(Inside::item))
                 .entrySet()

@@ -11,7 +11,7 @@ import org.hibernate.Session;
 @Dependent
 class BenchStepRepository {
     private static final String MADE = """
-        SELECT item_index, MAX(IF(step = 'CHECKED', id, 0)) = MAX(id) FROM bench_step
+        SELECT item_index, MAX(IF(step = 'CHECKED', id, 0)) = MAX(id) AS checked FROM bench_step
         WHERE ref = ? AND item_index BETWEEN ? AND ? AND step <> 'SCRAPPED'
         GROUP BY item_index HAVING SUM(step = 'MADE') > 0""";
 
@@ -45,13 +45,14 @@ class BenchStepRepository {
                 .list(
                         session,
                         row -> new BenchStep(
-                                BenchStep.Kind.valueOf(row.getString(1)),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getLong(4)));
+                                BenchStep.Kind.valueOf(row.getString("step")),
+                                row.getString("words"),
+                                row.getString("by_name"),
+                                row.getLong("done_at")));
     }
 
     List<Made> madeItems(String ref, int first, int last) {
-        return Sql.of(MADE, ref, first, last).list(session, row -> new Made(row.getInt(1), row.getBoolean(2)));
+        return Sql.of(MADE, ref, first, last)
+                .list(session, row -> new Made(row.getInt("item_index"), row.getBoolean("checked")));
     }
 }

@@ -163,7 +163,7 @@ class AttachmentRepository {
                         "SELECT DISTINCT outbox_id FROM attachment WHERE leaf_index = 0 AND due_at <= ? ORDER BY outbox_id LIMIT ?",
                         now,
                         rowsMax)
-                .list(session, row -> row.getLong(1));
+                .list(session, row -> row.getLong("outbox_id"));
     }
 
     void setFinal(long outboxId, long firstLeaf) {

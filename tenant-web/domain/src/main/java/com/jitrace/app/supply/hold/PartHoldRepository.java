@@ -58,7 +58,11 @@ public class PartHoldRepository {
                         condition)
                 .list(
                         session,
-                        row -> new PartHold.Target(row.getString(1), row.getString(2), row.getInt(3), row.getInt(4)));
+                        row -> new PartHold.Target(
+                                row.getString("scope"),
+                                row.getString("target"),
+                                row.getInt("first_index"),
+                                row.getInt("last_index")));
     }
 
     /** Without a limit, like the next two. */

@@ -165,7 +165,7 @@ public class PartRepository {
     /** The rows of this organisation's outbox that register items of a batch. */
     public List<Long> submissions(String ref) {
         return Sql.of("SELECT DISTINCT outbox_id FROM part_record WHERE ref = ? AND outbox_id > 0", ref)
-                .list(session, row -> row.getLong(1));
+                .list(session, row -> row.getLong("outbox_id"));
     }
 
     List<BatchInCase> batchesInCases(List<String> parties, int labelsMax) {

@@ -28,17 +28,20 @@ class PurchasingQueries {
                 .list(
                         session,
                         row -> new TakingPartsBack.Parcel(
-                                row.getString(1),
+                                row.getString("id"),
                                 customer.name(),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getInt(4),
-                                row.getString(5)));
+                                row.getString("name"),
+                                row.getString("seen"),
+                                row.getInt("pieces"),
+                                row.getString("words")));
     }
 
     List<Selection.Range> returnedItems(Customers.Customer customer, String parcel) {
         return Sql.of("SELECT p.ref, p.item_index FROM ? AND p.scan_id = ?", returned(customer), Sql.ascii(parcel))
-                .list(session, row -> new Selection.Range(row.getString(1), row.getInt(2), row.getInt(2)));
+                .list(
+                        session,
+                        row -> new Selection.Range(
+                                row.getString("ref"), row.getInt("item_index"), row.getInt("item_index")));
     }
 
     private static Sql returned(Customers.Customer customer) {

@@ -126,12 +126,13 @@ public class SupplierRatingQueries {
                         REFUSED_PIECES_MAX)
                 .list(
                         session,
-                        row -> GateScan.reasons(row.getString(3)).stream()
+                        row -> GateScan.reasons(row.getString("refused_for")).stream()
                                 .filter(Reason::isAgainstPart)
                                 .findFirst()
-                                .map(
-                                        new Piece(row.getString(1), row.getInt(2), Finding.read(row.getString(4)))
-                                                ::against))
+                                .map(new Piece(
+                                        row.getString("ref"),
+                                        row.getInt("item_index"),
+                                        Finding.read(row.getString("findings")))::against))
                 .stream()
                 .flatMap(Optional::stream)
                 .toList());
@@ -169,17 +170,17 @@ public class SupplierRatingQueries {
 
     private List<Supply> supplies(Sql wanted) {
         return Sql.of(
-                        "SELECT a.party_id, s.name, a.product_id, p.name, a.id FROM part_allotment a JOIN partner s ON s.party_id = a.party_id"
+                        "SELECT a.party_id, s.name, a.product_id, p.name AS part, a.id FROM part_allotment a JOIN partner s ON s.party_id = a.party_id"
                                 + " JOIN product p ON p.id = a.product_id WHERE ? ORDER BY p.name, s.name",
                         wanted)
                 .list(
                         session,
                         row -> new Supply(
-                                row.getString(1),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getString(4),
-                                Sql.of("SELECT ref FROM part_draw WHERE allotment_id = ?", row.getString(5))
+                                row.getString("party_id"),
+                                row.getString("name"),
+                                row.getString("product_id"),
+                                row.getString("part"),
+                                Sql.of("SELECT ref FROM part_draw WHERE allotment_id = ?", row.getString("id"))
                                         .texts(session)));
     }
 
@@ -258,7 +259,7 @@ public class SupplierRatingQueries {
                         ref,
                         pieces.nextSetBit(0),
                         pieces.length() - 1)
-                .list(session, row -> row.getInt(1))
+                .list(session, row -> row.getInt("item_index"))
                 .stream()
                 .filter(pieces::get)
                 .count();

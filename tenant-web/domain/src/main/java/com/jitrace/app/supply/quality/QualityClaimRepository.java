@@ -72,7 +72,7 @@ class QualityClaimRepository {
                         "SELECT c.sent_by, n.id FROM quality_claim c JOIN quality_notice n ON n.id = c.notice_id"
                                 + " WHERE ? AND c.state IN ('SENT', 'READ') AND n.state <> 'CLOSED' FOR UPDATE",
                         own(customer, id))
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)));
+                .list(session, row -> Map.entry(row.getString("sent_by"), row.getString("id")));
     }
 
     void setAnswer(
@@ -129,8 +129,9 @@ class QualityClaimRepository {
                 .list(
                         session,
                         row -> Map.entry(
-                                row.getString(1),
-                                new SendingClaims.Standing(row.getString(2), Claim.State.valueOf(row.getString(3)))));
+                                row.getString("notice_id"),
+                                new SendingClaims.Standing(
+                                        row.getString("name"), Claim.State.valueOf(row.getString("state")))));
     }
 
     private static Sql own(Customers.Customer customer, String id) {

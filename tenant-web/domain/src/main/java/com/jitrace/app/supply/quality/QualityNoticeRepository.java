@@ -138,7 +138,9 @@ class QualityNoticeRepository {
                         "SELECT ref, first_index, last_index FROM quality_notice_item WHERE notice_id = ?", notice.id())
                 .list(
                         session,
-                        row -> new Pieces.Stretch(row.getString(1), new Run.Span(row.getInt(2), row.getInt(3)))));
+                        row -> new Pieces.Stretch(
+                                row.getString("ref"),
+                                new Run.Span(row.getInt("first_index"), row.getInt("last_index")))));
     }
 
     void replaceItems(QualityNotice notice, Pieces items) {

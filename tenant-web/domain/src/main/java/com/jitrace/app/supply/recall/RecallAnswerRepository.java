@@ -37,10 +37,10 @@ class RecallAnswerRepository {
                 .list(
                         session,
                         row -> Map.entry(
-                                row.getString(1),
+                                row.getString("party_id"),
                                 new RecallProgress.Reply(
-                                        RecallProgress.Answer.valueOf(row.getString(2)),
-                                        row.getLong(3),
-                                        row.getLong(4))));
+                                        RecallProgress.Answer.valueOf(row.getString("answer")),
+                                        row.getLong("items"),
+                                        row.getLong("answered_at"))));
     }
 }

@@ -31,7 +31,7 @@ class GateMemoryRepository {
      * item's name in front, so that the parts of a batch stay together.
      */
     private static final String DECISIONS = """
-        SELECT p.name, s.ref, s.findings, s.reasons, COUNT(*), MIN(s.item_index), MAX(s.item_index), MAX(s.changed_at),
+        SELECT p.name, s.ref, s.findings, s.reasons, COUNT(*) AS parts, MIN(s.item_index) AS first, MAX(s.item_index) AS last, MAX(s.changed_at) AS at,
             REGEXP_REPLACE(COALESCE(r.words, ''), '^[0-9A-Za-z/-]+: ', '') AS rule_text
         FROM part_allotment a JOIN part_draw d ON d.allotment_id = a.id JOIN product p ON p.id = a.product_id
         JOIN receiving_part s ON s.ref = d.ref
@@ -44,7 +44,7 @@ class GateMemoryRepository {
     private static final int ROWS_AT_ONCE = 500;
     private static final String READ = """
         SELECT p.item_index, p.sender, p.state, p.reasons, p.sample, p.findings, p.scan_id,
-               o.state IN ('WAITING', 'SUBMITTED') OR o.state = 'FINAL' AND o.height > ?
+               o.state IN ('WAITING', 'SUBMITTED') OR o.state = 'FINAL' AND o.height > ? AS moving
         FROM receiving_part p LEFT JOIN outbox o ON o.id = p.outbox_id
         WHERE p.ref = ? AND p.item_index BETWEEN ? AND ?""";
     private static final String WRITE = """
@@ -92,16 +92,16 @@ class GateMemoryRepository {
                 .list(
                         session,
                         row -> Map.entry(
-                                row.getInt(1),
+                                row.getInt("item_index"),
                                 new Row(
-                                        row.getString(2),
+                                        row.getString("sender"),
                                         new PartStanding(
-                                                PartState.valueOf(row.getString(3)),
-                                                GateScan.reasons(row.getString(4)),
-                                                PartStanding.Sample.valueOf(row.getString(5)),
-                                                Finding.read(row.getString(6)),
-                                                row.getString(7)),
-                                        row.getBoolean(8))))
+                                                PartState.valueOf(row.getString("state")),
+                                                GateScan.reasons(row.getString("reasons")),
+                                                PartStanding.Sample.valueOf(row.getString("sample")),
+                                                Finding.read(row.getString("findings")),
+                                                row.getString("scan_id")),
+                                        row.getBoolean("moving"))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
@@ -209,16 +209,17 @@ class GateMemoryRepository {
                 session,
                 row -> new ReadingGateAnswers.GateAnswer(
                         customer,
-                        row.getString(1),
-                        row.getString(2),
-                        GateDecision.because(GateScan.reasons(row.getString(4))).decision(),
-                        GateScan.reasons(row.getString(4)).stream()
+                        row.getString("name"),
+                        row.getString("ref"),
+                        GateDecision.because(GateScan.reasons(row.getString("reasons")))
+                                .decision(),
+                        GateScan.reasons(row.getString("reasons")).stream()
                                 .filter(reason -> !forTheClerk.contains(reason))
                                 .toList(),
-                        Finding.read(row.getString(3)),
-                        row.getInt(5),
-                        new Run.Span(row.getInt(6), row.getInt(7)),
-                        row.getLong(8),
-                        row.getString(9)));
+                        Finding.read(row.getString("findings")),
+                        row.getInt("parts"),
+                        new Run.Span(row.getInt("first"), row.getInt("last")),
+                        row.getLong("at"),
+                        row.getString("rule_text")));
     }
 }

@@ -19,7 +19,7 @@ public class OrderBookingRepository {
 
     private static final String OPEN = """
         SELECT o.id, o.party_id, o.product_id,
-               o.pieces - (SELECT COUNT(*) FROM receiving_part p WHERE p.order_id = o.id AND ?)
+               o.pieces - (SELECT COUNT(*) FROM receiving_part p WHERE p.order_id = o.id AND ?) AS missing
         FROM part_order o WHERE o.cancelled_at = 0 AND o.filled = 0
           AND o.product_id IN (SELECT product_id FROM receiving_part WHERE ? AND o.party_id IN (?))
             ORDER BY o.due_day, o.id""";
@@ -35,7 +35,13 @@ public class OrderBookingRepository {
 
     void book(Sql parts) {
         for (Open order : Sql.of(OPEN, IS_IN, parts, SUPPLIERS)
-                .list(session, row -> new Open(row.getLong(1), row.getString(2), row.getString(3), row.getInt(4)))) {
+                .list(
+                        session,
+                        row -> new Open(
+                                row.getLong("id"),
+                                row.getString("party_id"),
+                                row.getString("product_id"),
+                                row.getInt("missing")))) {
             if (order.missing() > 0) {
                 Sql.of(
                                 "UPDATE receiving_part SET order_id = ? WHERE ? AND state = 'IN' AND order_id = 0 AND ? IN (?) AND product_id = ? ORDER BY ref, item_index LIMIT ?",

@@ -56,12 +56,12 @@ class ReceivingQueries {
                 .list(
                         session,
                         row -> new Making(
-                                row.getInt(1),
-                                row.getInt(2),
-                                row.getString(3),
-                                row.getString(4),
-                                row.getString(5),
-                                row.getLong(6)));
+                                row.getInt("first_index"),
+                                row.getInt("last_index"),
+                                row.getString("author"),
+                                row.getString("act"),
+                                row.getString("region"),
+                                row.getLong("block_time")));
     }
 
     void flush() {

@@ -34,7 +34,10 @@ public class OpeningRepository {
                         .list(
                                 session,
                                 row -> new Opening(
-                                        row.getString(1), row.getBytes(2), row.getString(3), row.getLong(4)));
+                                        row.getString("commitment"),
+                                        row.getBytes("salt"),
+                                        row.getString("content"),
+                                        row.getLong("created_at")));
     }
 
     /** The condition that nothing opens the commitment in this column. */

@@ -126,7 +126,7 @@ public class OutboxRepository {
                         Sql.joined(" OR ", indexed),
                         Sql.joined(" OR ", wanted),
                         rowsMax)
-                .list(session, row -> new Unparsed(row.getString(1), row.getString(2)));
+                .list(session, Unparsed.class);
     }
 
     List<Unparsed> ofParty(String partyId, boolean withSales) {
@@ -171,20 +171,20 @@ public class OutboxRepository {
 
     private List<Decision> read(List<Long> ids, Sql condition) {
         return Sql.of(
-                        "SELECT id, party_id, statements, sold_ref <> '', subject, created_by FROM outbox FORCE INDEX (PRIMARY) WHERE id IN (?) AND ? AND "
+                        "SELECT id, party_id, statements, sold_ref <> '' AS only_sells, subject, created_by FROM outbox FORCE INDEX (PRIMARY) WHERE id IN (?) AND ? AND "
                                 + IS_OPEN + " ORDER BY id FOR UPDATE",
                         ids,
                         condition)
                 .list(session, row -> {
-                    String text = row.getString(3);
+                    String text = row.getString("statements");
                     return new Decision(
-                            row.getLong(1),
-                            row.getString(2),
+                            row.getLong("id"),
+                            row.getString("party_id"),
                             StatementText.read(text),
                             text.length(),
-                            row.getBoolean(4),
-                            row.getString(5),
-                            row.getString(6));
+                            row.getBoolean("only_sells"),
+                            row.getString("subject"),
+                            row.getString("created_by"));
                 });
     }
 
@@ -200,7 +200,7 @@ public class OutboxRepository {
                         stillOpen(batches),
                         batches.getFirst().id(),
                         bytesOfOthersMax)
-                .list(session, row -> BatchBytes.read(row.getBytes(1)));
+                .list(session, row -> BatchBytes.read(row.getBytes("signed_batch")));
     }
 
     private static Sql stillOpen(List<Head> batches) {
@@ -287,7 +287,7 @@ public class OutboxRepository {
     }
 
     private List<Long> ids(List<String> batchIds) {
-        return Sql.of("SELECT id FROM outbox WHERE batch_id IN (?)", batchIds).list(session, row -> row.getLong(1));
+        return Sql.of("SELECT id FROM outbox WHERE batch_id IN (?)", batchIds).list(session, row -> row.getLong("id"));
     }
 
     /** Changes of the key first, so that a long list cannot hide a veto; then the oldest. */
@@ -418,11 +418,11 @@ public class OutboxRepository {
                 .list(
                         session,
                         row -> new HeldDecisions.HeldDecision(
-                                row.getLong(1),
-                                row.getString(2),
-                                row.getString(3),
-                                StatementText.read(row.getString(4)),
-                                row.getString(5),
-                                row.getLong(6)));
+                                row.getLong("id"),
+                                row.getString("party_id"),
+                                row.getString("subject"),
+                                StatementText.read(row.getString("statements")),
+                                row.getString("created_by"),
+                                row.getLong("created_at")));
     }
 }

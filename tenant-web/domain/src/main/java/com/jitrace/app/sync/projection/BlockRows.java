@@ -144,6 +144,7 @@ final class BlockRows {
     /** Holds what each {@link BlockRows} needs, so that its callers do not. */
     @Dependent
     static class Factory {
+        private final ShipmentRepository.Factory shipmentRepositoryFactory;
         private final ProjectionRepository projectionRepository;
 
         private final BatchQueries batchQueries;
@@ -164,7 +165,7 @@ final class BlockRows {
                 UnitRepository unitRepository,
                 Session session) {
             this.projectionRepository = projectionRepository;
-            this.sums = new SumWriter(projectionRepository, shipmentRepositoryFactory, batchQueries);
+            this.shipmentRepositoryFactory = shipmentRepositoryFactory;
             this.batchQueries = batchQueries;
             this.itemEventRepository = itemEventRepository;
             this.readModelQueries = readModelQueries;

@@ -178,7 +178,10 @@ public class ProjectionRepository {
 
     List<BatchItems> itemsInUnits(Set<String> units) {
         return Sql.of("SELECT ref, first_index, last_index FROM rm_run WHERE unit IN (?)", units)
-                .list(session, row -> new BatchItems(row.getString(1), Ranges.of(row.getInt(2), row.getInt(3))));
+                .list(
+                        session,
+                        row -> new BatchItems(
+                                row.getString("ref"), Ranges.of(row.getInt("first_index"), row.getInt("last_index"))));
     }
 
     void releaseUnitsInside(Set<String> units) {

@@ -18,11 +18,11 @@ record ShipmentRepository(Session session, GoodsGroup group) {
             return;
         }
         TransitTime usual = TransitTime.of(Sql.of(
-                        "SELECT MIN(arrived_at) - sent_at FROM rm_shipment WHERE ? AND arrived_at > 0"
+                        "SELECT MIN(arrived_at) - sent_at AS min_arrived_at FROM rm_shipment WHERE ? AND arrived_at > 0"
                                 + " GROUP BY sent_at ORDER BY sent_at DESC LIMIT ?",
                         route(),
                         TransitTime.SHIPMENTS_MAX)
-                .list(session, row -> row.getLong(1)));
+                .list(session, row -> row.getLong("min_arrived_at")));
         Sql.of(
                         "INSERT INTO rm_shipment (custodian, addressee, place, sent_at, ref, open_items, usual_millis)"
                                 + " VALUES (?, ?, ?, ?, ?, ?, ?) ON DUPLICATE KEY UPDATE open_items = open_items + ?",
@@ -77,7 +77,12 @@ record ShipmentRepository(Session session, GoodsGroup group) {
                                 + " ORDER BY sent_at",
                         route(),
                         group.ref())
-                .list(session, row -> new OpenShipment(row.getLong(1), row.getInt(2), new TransitTime(row.getLong(3))));
+                .list(
+                        session,
+                        row -> new OpenShipment(
+                                row.getLong("sent_at"),
+                                row.getInt("open_items"),
+                                new TransitTime(row.getLong("usual_millis"))));
     }
 
     private Sql route() {

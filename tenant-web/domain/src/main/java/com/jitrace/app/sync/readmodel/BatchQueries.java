@@ -29,7 +29,7 @@ public class BatchQueries {
         return refs.isEmpty()
                 ? Map.of()
                 : Sql.of("SELECT ref, product_id FROM rm_batch WHERE ref IN (?)", refs)
-                        .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                        .list(session, row -> Map.entry(row.getString("ref"), row.getString("product_id")))
                         .stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }

@@ -18,7 +18,10 @@ public class CursorRepository {
 
     public Cursor find() {
         return Sql.of("SELECT height, block_time, rights_height FROM rm_cursor WHERE id = ?", Cursor.ONLY)
-                .list(session, row -> new Cursor(row.getLong(1), row.getLong(2), row.getLong(3)))
+                .list(
+                        session,
+                        row -> new Cursor(
+                                row.getLong("height"), row.getLong("block_time"), row.getLong("rights_height")))
                 .getFirst();
     }
 

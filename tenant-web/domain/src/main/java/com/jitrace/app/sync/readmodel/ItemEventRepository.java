@@ -69,7 +69,7 @@ public class ItemEventRepository {
                         items.first() - SHORT_ITEMS_MAX,
                         items.last(),
                         rowsMax)
-                .list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)));
+                .list(session, row -> new Run.Span(row.getInt("first_index"), row.getInt("last_index")));
     }
 
     /** The items of the steps after a log index, in its order. */

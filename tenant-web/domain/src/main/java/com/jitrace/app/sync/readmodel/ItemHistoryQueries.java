@@ -84,7 +84,7 @@ public class ItemHistoryQueries {
                         "SELECT DISTINCT leaf_index FROM rm_event WHERE leaf_index > ? ORDER BY leaf_index LIMIT ?",
                         after,
                         pageRowsMax)
-                .list(session, row -> row.getLong(1));
+                .list(session, row -> row.getLong("leaf_index"));
     }
 
     long lastCorrection(ItemEvent step) {

@@ -33,7 +33,7 @@ public class ItemQueries {
 
     public List<Run.Span> itemsInLot(String ref, String productionLotId) {
         return Sql.of("SELECT first_index, last_index FROM rm_run WHERE ref = ? AND lot = ?", ref, productionLotId)
-                .list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)));
+                .list(session, row -> new Run.Span(row.getInt("first_index"), row.getInt("last_index")));
     }
 
     public List<String> lotOf(String ref, int index) {

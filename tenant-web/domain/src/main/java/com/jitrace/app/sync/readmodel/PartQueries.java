@@ -97,7 +97,11 @@ public class PartQueries {
                 WHERE part_ref = ? AND out_leaf = 0 AND ? AND part_first < ? AND part_first >= COALESCE(
                   (SELECT MAX(b.part_first) FROM rm_part b WHERE b.part_ref = ? AND b.out_leaf = 0 AND b.part_first <= ?), 0)""", ref, mayOverlap("part_first", "part_last", parts), parts.length(), ref, parts.nextSetBit(0));
         query.stream(session, row -> {
-            bond.is(row.getInt(1), row.getInt(2), row.getString(3), row.getInt(4));
+            bond.is(
+                    row.getInt("part_first"),
+                    row.getInt("part_last"),
+                    row.getString("parent_ref"),
+                    row.getInt("parent_index"));
             return true;
         });
     }
@@ -117,17 +121,26 @@ public class PartQueries {
                         ref,
                         items.first(),
                         items.last())
-                .list(session, row -> new CodedContent(row.getInt(1), row.getString(2), row.getInt(3), row.getInt(4)));
+                .list(
+                        session,
+                        row -> new CodedContent(
+                                row.getInt("parent_index"),
+                                row.getString("part_ref"),
+                                row.getInt("part_first"),
+                                row.getInt("part_last")));
     }
 
     public List<CountedContent> countedContents(String ref, Run.Span items) {
         return Sql.of(
-                        "SELECT CAST(SUBSTRING(s.holder, 7) AS SIGNED), l.product_id, s.lot FROM rm_stock s JOIN rm_lot l ON l.id = s.lot"
+                        "SELECT CAST(SUBSTRING(s.holder, 7) AS SIGNED) AS item, l.product_id, s.lot FROM rm_stock s JOIN rm_lot l ON l.id = s.lot"
                                 + " WHERE s.holder LIKE ? AND CAST(SUBSTRING(s.holder, 7) AS SIGNED) BETWEEN ? AND ?",
                         ref + "/%",
                         items.first(),
                         items.last())
-                .list(session, row -> new CountedContent(row.getInt(1), row.getString(2), row.getString(3)));
+                .list(
+                        session,
+                        row -> new CountedContent(
+                                row.getInt("item"), row.getString("product_id"), row.getString("lot")));
     }
 
     /** Those that overlap these parts. */
@@ -137,7 +150,10 @@ public class PartQueries {
                         ref,
                         parts.last(),
                         parts.first())
-                .list(session, row -> new Fitting(row.getInt(1), row.getInt(2), row.getString(3)));
+                .list(
+                        session,
+                        row -> new Fitting(
+                                row.getInt("part_first"), row.getInt("part_last"), row.getString("in_author")));
     }
 
     /** The same query as {@link #hasContents}, for a cache. */
@@ -169,7 +185,7 @@ public class PartQueries {
                         ref,
                         parts.last(),
                         parts.first())
-                .list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)))
+                .list(session, row -> new Run.Span(row.getInt("part_first"), row.getInt("part_last")))
                 .forEach(span -> used.set(span.first(), span.last() + 1));
         return used;
     }
@@ -249,7 +265,9 @@ public class PartQueries {
     /** The holders of a lot's pieces; at most {@code rowsMax} rows. */
     public List<CountedStock> stockOf(String lot, int rowsMax) {
         return Sql.of("SELECT holder, qty FROM rm_stock WHERE lot = ? ORDER BY holder LIMIT ?", lot, rowsMax)
-                .list(session, row -> new CountedStock(new CountedStock.Id(lot, row.getString(1)), row.getLong(2)));
+                .list(
+                        session,
+                        row -> new CountedStock(new CountedStock.Id(lot, row.getString("holder")), row.getLong("qty")));
     }
 
     /** The entries that moved a lot's counted pieces, in the order of the log; at most {@code rowsMax} rows. */
@@ -286,6 +304,6 @@ public class PartQueries {
                         itemRef,
                         index,
                         ref)
-                .list(session, row -> new Run.Span(row.getInt(1), row.getInt(2)));
+                .list(session, row -> new Run.Span(row.getInt("part_first"), row.getInt("part_last")));
     }
 }

@@ -168,9 +168,13 @@ public class ReadModelQueries {
                 items.length() - 1,
                 PartQueries.mayOverlap("first_index", "last_index", items));
         query.stream(session, row -> {
-            ItemState.Custody custody = new ItemState.Custody(row.getString(4), row.getString(5), "");
-            Run whole = new Run(row.getInt(1), row.getInt(2), new ItemState(row.getString(3), custody, "", "", ""));
-            for (Run run : new StoredRun(ref, whole, row.getLong(6), "").runs()) {
+            ItemState.Custody custody =
+                    new ItemState.Custody(row.getString("custodian"), row.getString("addressee"), "");
+            Run whole = new Run(
+                    row.getInt("first_index"),
+                    row.getInt("last_index"),
+                    new ItemState(row.getString("status"), custody, "", "", ""));
+            for (Run run : new StoredRun(ref, whole, row.getLong("sold_bits"), "").runs()) {
                 standing.is(run.first(), run.last(), run.state().status(), custody.custodian(), custody.addressee());
             }
             return true;
@@ -234,7 +238,10 @@ public class ReadModelQueries {
                                 row.getObject("last_index") == null || row.getInt("last_index") < index
                                         ? ItemState.UNTOLD
                                         : RunTable.READ_MODEL.row(row).stateOf(index),
-                                new Cursor(row.getLong(1), row.getLong(2), row.getLong(3))))
+                                new Cursor(
+                                        row.getLong("height"),
+                                        row.getLong("block_time"),
+                                        row.getLong("rights_height"))))
                 .getFirst();
     }
 

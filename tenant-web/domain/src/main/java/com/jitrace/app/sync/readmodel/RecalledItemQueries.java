@@ -27,13 +27,13 @@ public record RecalledItemQueries(
             return all;
         }
         Sql.of(
-                        "SELECT b.ref, c.first_index, LEAST(c.last_index, b.count - 1) FROM rm_batch b JOIN rm_recall c"
+                        "SELECT b.ref, c.first_index, LEAST(c.last_index, b.count - 1) AS last FROM rm_batch b JOIN rm_recall c"
                                 + " ON c.lifted_at = 0 AND c.target IN (b.ref, b.product_id) WHERE b.ref IN (?)"
                                 + " UNION ALL SELECT ref, first_index, last_index FROM rm_run WHERE ref IN (?) AND lot IN (?)",
                         refs,
                         refs,
                         targets.getOrDefault("lot", List.of()))
-                .list(session, row -> new Stretch(row.getString(1), row.getInt(2), row.getInt(3)))
+                .list(session, row -> new Stretch(row.getString("ref"), row.getInt("first_index"), row.getInt("last")))
                 .forEach(range -> range.addTo(all));
         if (targets.containsKey("unit")) {
             runRepository

@@ -92,9 +92,13 @@ public class RunRepository {
     /** For each batch, the range from the first to the last item of the rows. */
     public List<BatchItems> bounds(Sql condition) {
         return Sql.of(
-                        "SELECT ref, MIN(first_index), MAX(last_index) FROM rm_run r WHERE ? GROUP BY ref ORDER BY ref",
+                        "SELECT ref, MIN(first_index) AS min_first_index, MAX(last_index) AS max_last_index FROM rm_run r WHERE ? GROUP BY ref ORDER BY ref",
                         condition)
-                .list(session, row -> new BatchItems(row.getString(1), Ranges.of(row.getInt(2), row.getInt(3))));
+                .list(
+                        session,
+                        row -> new BatchItems(
+                                row.getString("ref"),
+                                Ranges.of(row.getInt("min_first_index"), row.getInt("max_last_index"))));
     }
 
     /** Whether the organisation has seen an entry about an item of the batch. */

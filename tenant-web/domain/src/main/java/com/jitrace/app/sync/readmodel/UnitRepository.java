@@ -143,7 +143,7 @@ public class UnitRepository {
         return ids.isEmpty()
                 ? List.of()
                 : Sql.of("SELECT leaf_index FROM rm_unit_event WHERE unit IN (?)", ids)
-                        .list(session, row -> row.getLong(1));
+                        .list(session, row -> row.getLong("leaf_index"));
     }
 
     /** Recalls in force of the unit or of a unit that contains it. */
@@ -163,9 +163,9 @@ public class UnitRepository {
     /** The regions of a unit's steps by log index, from the steps of the items in it. */
     public Map<Long, String> regions(String id) {
         return Sql.of(
-                        "SELECT e.leaf_index, MAX(e.region) FROM rm_unit_event u JOIN rm_event e ON e.leaf_index = u.leaf_index WHERE u.unit = ? AND e.region <> '' GROUP BY e.leaf_index",
+                        "SELECT e.leaf_index, MAX(e.region) AS max_region FROM rm_unit_event u JOIN rm_event e ON e.leaf_index = u.leaf_index WHERE u.unit = ? AND e.region <> '' GROUP BY e.leaf_index",
                         id)
-                .list(session, row -> Map.entry(row.getLong(1), row.getString(2)))
+                .list(session, row -> Map.entry(row.getLong("leaf_index"), row.getString("max_region")))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }

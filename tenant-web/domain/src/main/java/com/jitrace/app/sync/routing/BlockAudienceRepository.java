@@ -96,7 +96,7 @@ public class BlockAudienceRepository {
         String from =
                 " FROM block_audience a FORCE INDEX (block_audience_height) STRAIGHT_JOIN party p ON p.id = a.party";
         return Sql.of(
-                        "SELECT p.organisation_id, MAX(a.height), p.id, 0" + from
+                        "SELECT p.organisation_id, MAX(a.height) AS max_height, p.id, 0 AS by_others" + from
                                 + " WHERE ? GROUP BY p.organisation_id, p.id UNION ALL SELECT q.organisation_id, MAX(a.height), MAX(p.id), 1"
                                 + from
                                 + " STRAIGHT_JOIN party q ON q.tenant_id = p.organisation_id WHERE ? AND a.for_partners = 1 GROUP BY q.organisation_id",
@@ -105,8 +105,10 @@ public class BlockAudienceRepository {
                 .list(
                         session,
                         row -> Map.entry(
-                                new OrganisationId(row.getString(1)),
-                                new Share(row.getLong(2), row.getBoolean(4) || isReceiver.test(row.getString(3)))))
+                                new OrganisationId(row.getString("organisation_id")),
+                                new Share(
+                                        row.getLong("max_height"),
+                                        row.getBoolean("by_others") || isReceiver.test(row.getString("id")))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Share::and));
     }

@@ -21,6 +21,9 @@ class RoutedRunRepository {
 
     List<BatchItems> itemsInUnits(List<String> within) {
         return Sql.of("SELECT ref, first_index, last_index FROM routed_run WHERE unit IN (?)", within)
-                .list(session, row -> new BatchItems(row.getString(1), Ranges.of(row.getInt(2), row.getInt(3))));
+                .list(
+                        session,
+                        row -> new BatchItems(
+                                row.getString("ref"), Ranges.of(row.getInt("first_index"), row.getInt("last_index"))));
     }
 }

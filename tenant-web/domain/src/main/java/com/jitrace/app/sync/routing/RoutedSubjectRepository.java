@@ -41,7 +41,7 @@ final class RoutedSubjectRepository {
         flush();
         Map<String, Set<String>> found = Sql.of(
                         "SELECT subject, party FROM routed_subject WHERE subject IN (?)", unknown)
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .list(session, row -> Map.entry(row.getString("subject"), row.getString("party")))
                 .stream()
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toUnmodifiableSet())));

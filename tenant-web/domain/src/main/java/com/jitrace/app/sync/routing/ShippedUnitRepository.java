@@ -43,7 +43,7 @@ class ShippedUnitRepository {
     Optional<PackingList> read(long leaf) {
         Map<String, String> units = new TreeMap<>();
         Sql.of("SELECT id, inside FROM shipped_unit WHERE leaf_index = ?", leaf)
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .list(session, row -> Map.entry(row.getString("id"), row.getString("inside")))
                 .forEach(unit -> units.put(unit.getKey(), unit.getValue()));
         if (units.isEmpty()) {
             return Optional.empty();
@@ -53,7 +53,9 @@ class ShippedUnitRepository {
                 .list(
                         session,
                         row -> new PackingList.Items(
-                                row.getString(1), new Run.Span(row.getInt(2), row.getInt(3)), row.getString(4)));
+                                row.getString("ref"),
+                                new Run.Span(row.getInt("first_index"), row.getInt("last_index")),
+                                row.getString("unit")));
         List<PackingList.Step> steps = Sql.of(
                         "SELECT unit, leaf_index, act, author, to_party, entry, block_time FROM routed_unit_step WHERE unit IN (?) AND leaf_index < ?",
                         units.keySet(),
@@ -61,13 +63,13 @@ class ShippedUnitRepository {
                 .list(
                         session,
                         row -> new PackingList.Step(
-                                row.getString(1),
-                                row.getLong(2),
-                                row.getString(3),
-                                row.getString(4),
-                                row.getString(5),
-                                row.getString(6),
-                                row.getLong(7)));
+                                row.getString("unit"),
+                                row.getLong("leaf_index"),
+                                row.getString("act"),
+                                row.getString("author"),
+                                row.getString("to_party"),
+                                row.getString("entry"),
+                                row.getLong("block_time")));
         return Optional.of(new PackingList(units, items, steps));
     }
 }

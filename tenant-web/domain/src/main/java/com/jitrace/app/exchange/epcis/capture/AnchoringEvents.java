@@ -68,18 +68,18 @@ class AnchoringEvents implements EpcisTask {
         List<Anchor> open = unitOfWork.readDatabaseOf(
                 organisation,
                 () -> Sql.of(
-                                "SELECT a.first_event, a.capture, a.account_id, a.outbox_id, o.state NOT IN ('FINAL', 'REFUSED') FROM epcis_anchor a LEFT JOIN outbox o ON o.id = a.outbox_id WHERE ? AND a.retry_at <= ? ORDER BY a.first_event LIMIT ?",
+                                "SELECT a.first_event, a.capture, a.account_id, a.outbox_id, o.state NOT IN ('FINAL', 'REFUSED') AS on_its_way FROM epcis_anchor a LEFT JOIN outbox o ON o.id = a.outbox_id WHERE ? AND a.retry_at <= ? ORDER BY a.first_event LIMIT ?",
                                 isOpen(),
                                 unitOfWork.now(),
                                 ANCHORS_PER_TURN_MAX)
                         .list(
                                 session,
                                 row -> new Anchor(
-                                        row.getLong(1),
-                                        row.getString(2),
-                                        row.getString(3),
-                                        row.getLong(4),
-                                        row.getBoolean(5))));
+                                        row.getLong("first_event"),
+                                        row.getString("capture"),
+                                        row.getString("account_id"),
+                                        row.getLong("outbox_id"),
+                                        row.getBoolean("on_its_way"))));
         Progress progress = open.isEmpty() ? Progress.IDLE : Progress.WAITS_FOR_CHAIN;
         for (Anchor anchor : open) {
             if (!anchor.onItsWay()) {

@@ -67,7 +67,7 @@ class CaptureJobRepository {
                 .list(
                         session,
                         row -> epcisCaptureRepositoryFactory
-                                .create(row.getLong(1))
+                                .create(row.getLong("number"))
                                 .read(errorsInListsMax));
     }
 
@@ -92,7 +92,7 @@ class CaptureJobRepository {
         return Sql.of(
                         "SELECT number FROM epcis_capture c WHERE id = ? AND state = 'ENDED' AND EXISTS (SELECT 1 FROM epcis_open o WHERE o.capture = c.number AND NOT o.is_copy) FOR UPDATE",
                         Sql.ascii(capture))
-                .first(session, row -> epcisCaptureRepositoryFactory.create(row.getLong(1)));
+                .first(session, row -> epcisCaptureRepositoryFactory.create(row.getLong("number")));
     }
 
     long lockRevision(long number) {
@@ -125,8 +125,14 @@ class CaptureJobRepository {
 
     List<Sent> submissionsOf(OpenCapture capture) {
         return Sql.of(
-                        "SELECT o.id, s.sending, o.state = 'REFUSED' OR o.state = 'FINAL' AND o.height <= (SELECT height FROM rm_cursor), IF(o.state = 'REFUSED', CONCAT_WS(', ', o.reason, o.detail), '') FROM epcis_submission s JOIN outbox o ON o.id = s.outbox_id WHERE s.capture = ?",
+                        "SELECT o.id, s.sending, o.state = 'REFUSED' OR o.state = 'FINAL' AND o.height <= (SELECT height FROM rm_cursor) AS decided, IF(o.state = 'REFUSED', CONCAT_WS(', ', o.reason, o.detail), '') AS refusal FROM epcis_submission s JOIN outbox o ON o.id = s.outbox_id WHERE s.capture = ?",
                         capture.number)
-                .list(session, row -> new Sent(row.getLong(1), row.getInt(2), row.getBoolean(3), row.getString(4)));
+                .list(
+                        session,
+                        row -> new Sent(
+                                row.getLong("id"),
+                                row.getInt("sending"),
+                                row.getBoolean("decided"),
+                                row.getString("refusal")));
     }
 }

@@ -35,10 +35,10 @@ class EpcisAnchorRepository {
                 .list(
                         session,
                         row -> new Anchor(
-                                row.getLong(1),
-                                new EventCommitments(row.getString(2)),
-                                Hash.split(row.getString(3)),
-                                row.getString(4)))
+                                row.getLong("first_event"),
+                                new EventCommitments(row.getString("seed")),
+                                Hash.split(row.getString("leaves")),
+                                row.getString("batch_id")))
                 .getFirst();
     }
 

@@ -37,21 +37,21 @@ record EpcisCaptureRepository(
 
     Capture read(int errorsMax) {
         return Sql.of(
-                        "SELECT id, on_error, created_at, finished_at, events_stored, events_moved, events_repeated, EXISTS (SELECT 1 FROM epcis_anchor a WHERE a.capture = c.id AND a.batch_id <> ''), (SELECT COUNT(*) FROM epcis_open o WHERE o.capture = c.number AND o.cause <> 'REFUSED'), events_noted FROM epcis_capture c WHERE number = ?",
+                        "SELECT id, on_error, created_at, finished_at, events_stored, events_moved, events_repeated, EXISTS (SELECT 1 FROM epcis_anchor a WHERE a.capture = c.id AND a.batch_id <> '') AS committed, (SELECT COUNT(*) FROM epcis_open o WHERE o.capture = c.number AND o.cause <> 'REFUSED') AS waiting, events_noted FROM epcis_capture c WHERE number = ?",
                         number)
                 .list(
                         session,
                         row -> new Capture(
-                                row.getString(1),
-                                Capture.OnError.valueOf(row.getString(2)),
-                                row.getLong(3),
-                                row.getLong(4),
-                                row.getInt(5),
-                                row.getInt(6),
-                                row.getInt(7),
-                                row.getInt(9),
-                                row.getInt(10),
-                                row.getBoolean(8),
+                                row.getString("id"),
+                                Capture.OnError.valueOf(row.getString("on_error")),
+                                row.getLong("created_at"),
+                                row.getLong("finished_at"),
+                                row.getInt("events_stored"),
+                                row.getInt("events_moved"),
+                                row.getInt("events_repeated"),
+                                row.getInt("waiting"),
+                                row.getInt("events_noted"),
+                                row.getBoolean("committed"),
                                 faults(true, errorsMax),
                                 Stream.concat(waits(errorsMax).stream(), faults(false, errorsMax).stream())
                                         .limit(errorsMax)
@@ -80,12 +80,13 @@ record EpcisCaptureRepository(
 
     private List<Capture.StoredReason> notes() {
         return Sql.of(
-                        "SELECT MIN(place), code, MIN(detail), COUNT(*) FROM epcis_fault WHERE capture = ? AND code LIKE ? GROUP BY code ORDER BY 1",
+                        "SELECT MIN(place), code, MIN(detail), COUNT(*) AS events FROM epcis_fault WHERE capture = ? AND code LIKE ? GROUP BY code ORDER BY 1",
                         number,
                         StoredOnly.PREFIX + "%")
                 .list(
                         session,
-                        row -> new Capture.StoredReason(epcisCaptureRepositoryFactory.fault(row), row.getInt(4)));
+                        row -> new Capture.StoredReason(
+                                epcisCaptureRepositoryFactory.fault(row), row.getInt("events")));
     }
 
     /** Warnings and notes, by the place of their event. */
@@ -105,7 +106,7 @@ record EpcisCaptureRepository(
     /** @param table of the running capture */
     Set<Integer> places(String table, String condition) {
         return Set.copyOf(Sql.of("SELECT place FROM " + table + " WHERE capture = ? AND " + condition, number)
-                .list(session, row -> row.getInt(1)));
+                .list(session, row -> row.getInt("place")));
     }
 
     List<String> keys(List<EventStep> steps) {
@@ -113,7 +114,7 @@ record EpcisCaptureRepository(
                         "SELECT event_id, declares_error FROM epcis_pending WHERE capture = ? AND ?",
                         number,
                         atPlacesOf(steps))
-                .list(session, row -> KeptEvent.key(row.getString(1), row.getBoolean(2)));
+                .list(session, row -> KeptEvent.key(row.getString("event_id"), row.getBoolean("declares_error")));
     }
 
     void markStoredBefore(Collection<Integer> places) {
@@ -151,7 +152,7 @@ record EpcisCaptureRepository(
                 number,
                 condition)
                 .stream(session, row -> {
-            all.put(row.getInt(5), EpcisEventRepository.kept(row));
+            all.put(row.getInt("place"), EpcisEventRepository.kept(row));
             return true;
         });
         return all;
@@ -193,7 +194,7 @@ record EpcisCaptureRepository(
 
     List<EventStep> steps(Sql condition) {
         return Sql.of("SELECT step FROM epcis_step WHERE capture = ? AND ? ORDER BY place", number, condition)
-                .list(session, row -> EventStep.read(row.getString(1)));
+                .list(session, row -> EventStep.read(row.getString("step")));
     }
 
     List<EventStep> nextWave() {
@@ -325,7 +326,7 @@ record EpcisCaptureRepository(
                     .list(
                             session,
                             row -> new EpcisCaptureRepository(
-                                    this, openEventRepository, longRowRepository, session, row.getLong(1)))
+                                    this, openEventRepository, longRowRepository, session, row.getLong("number")))
                     .stream()
                     .findFirst();
         }

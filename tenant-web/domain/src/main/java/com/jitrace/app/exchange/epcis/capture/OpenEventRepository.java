@@ -80,7 +80,7 @@ class OpenEventRepository {
 
     List<OpenEvent> where(Sql rest) {
         return Sql.of("SELECT " + HOLD_COLUMNS + ", capture, event_key FROM epcis_open WHERE ?", rest)
-                .list(session, row -> new OpenEvent(row.getLong(7), row.getString(8), hold(row)));
+                .list(session, row -> new OpenEvent(row.getLong("capture"), row.getString("event_key"), hold(row)));
     }
 
     /** The rows of these events, and of those that they declare wrong. */
@@ -217,7 +217,7 @@ class OpenEventRepository {
                         DUE_AT,
                         now,
                         EVENTS_MAX)
-                .list(session, row -> Map.entry(row.getString(1), row.getInt(2)))) {
+                .list(session, row -> Map.entry(row.getString("event_key"), row.getInt("characters")))) {
             if (characters < DocumentLimits.DOCUMENT_BYTES_MAX / 4) {
                 keys.add(event.getKey());
             }

@@ -145,8 +145,10 @@ record RecordedEntryQueries(
                         "SELECT part_ref, part_first, part_last, parent_ref, parent_index FROM rm_part WHERE ?",
                         partsOf(leaf))
                 .list(session, row -> {
-                    entry.parentItem = Optional.of(new Selection.Range(row.getString(4), row.getInt(5), row.getInt(5)));
-                    return new Selection.Range(row.getString(1), row.getInt(2), row.getInt(3));
+                    entry.parentItem = Optional.of(new Selection.Range(
+                            row.getString("parent_ref"), row.getInt("parent_index"), row.getInt("parent_index")));
+                    return new Selection.Range(
+                            row.getString("part_ref"), row.getInt("part_first"), row.getInt("part_last"));
                 }));
         for (StockEvent counted : stock(leaf)) {
             StockEvent.Flow flow = counted.flow();
@@ -303,7 +305,7 @@ record RecordedEntryQueries(
 
     private String unit(String id) {
         return Sql.of("SELECT sscc FROM unit_label WHERE unit_id = ?", id)
-                .first(session, row -> row.getString(1))
+                .first(session, row -> row.getString("sscc"))
                 .filter(number -> !UnitNumber.isOwn(number))
                 .map(number -> LabelText.printed(number)
                         .filter(PrintedSerial::hasGtin)
@@ -323,7 +325,9 @@ record RecordedEntryQueries(
         return Sql.of(
                         "SELECT p.gtin, l.label FROM production_lot l JOIN product p ON p.id = l.product_id WHERE l.id = ?",
                         id)
-                .list(session, row -> Epc.HOST + "/01/" + row.getString(1) + "/10/" + escaped(row.getString(2)))
+                .list(
+                        session,
+                        row -> Epc.HOST + "/01/" + row.getString("gtin") + "/10/" + escaped(row.getString("label")))
                 .stream()
                 .findFirst()
                 .orElse("urn:jitrace:lot:" + id);

@@ -32,6 +32,6 @@ class EpcisFilterQueries {
                         "SELECT term FROM epcis_term WHERE term > ? AND ? ORDER BY term LIMIT 1",
                         field.term(after),
                         condition(EpcPattern.any(), field))
-                .list(session, row -> field.value(new String(row.getBytes(1), StandardCharsets.UTF_8)));
+                .list(session, row -> field.value(new String(row.getBytes("term"), StandardCharsets.UTF_8)));
     }
 }

@@ -63,7 +63,9 @@ public class NamingQueries {
     private List<NamedQuery> where(Sql condition) {
         return unitOfWork.inTransaction(() -> Sql.of(
                         "SELECT name, definition FROM epcis_query WHERE ? ORDER BY name", condition)
-                .list(session, row -> new NamedQuery(row.getString(1), JsonFactory.read(row.getString(2)))));
+                .list(
+                        session,
+                        row -> new NamedQuery(row.getString("name"), JsonFactory.read(row.getString("definition")))));
     }
 
     /** Refused while it has subscriptions, which only administrators end. */

@@ -46,7 +46,10 @@ class EpcisStepQueries {
 
     List<Selection.Range> itemsMovedBy(List<String> entries) {
         return Sql.of("SELECT ref, first_index, last_index FROM rm_event WHERE entry IN (?)", entries)
-                .list(session, row -> new Selection.Range(row.getString(1), row.getInt(2), row.getInt(3)));
+                .list(
+                        session,
+                        row -> new Selection.Range(
+                                row.getString("ref"), row.getInt("first_index"), row.getInt("last_index")));
     }
 
     List<String> unitsMovedBy(List<String> entries) {

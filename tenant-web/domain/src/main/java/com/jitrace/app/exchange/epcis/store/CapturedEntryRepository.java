@@ -47,7 +47,7 @@ public record CapturedEntryRepository(Session session, Outbox outbox) {
     /** Those among the entries of the read model between two log indices, and those of running captures. */
     public Set<String> between(long first, long last) {
         Set<String> all = new HashSet<>(
-                of(Sql.of("SELECT outbox_id FROM epcis_submission").list(session, row -> row.getLong(1)))
+                of(Sql.of("SELECT outbox_id FROM epcis_submission").list(session, row -> row.getLong("outbox_id")))
                         .keySet());
         all.addAll(Sql.of(
                         "SELECT DISTINCT c.entry FROM rm_event e JOIN epcis_entry c ON c.entry = e.entry WHERE e.leaf_index BETWEEN ? AND ?",
@@ -87,13 +87,13 @@ public record CapturedEntryRepository(Session session, Outbox outbox) {
         /** The submission that only the event with this key caused. */
         public Optional<String> soleSubmission(String key) {
             return Sql.of("SELECT outbox_id FROM epcis_entry WHERE sole_event = ? ORDER BY outbox_id DESC LIMIT 1", key)
-                    .first(session, row -> row.getString(1));
+                    .first(session, row -> row.getString("outbox_id"));
         }
 
         /** Those that it shared with other events, with blanks between them. */
         public Optional<String> sharedSubmissions(String key) {
             return Sql.of("SELECT submissions FROM epcis_movement WHERE event_key = ?", key)
-                    .first(session, row -> row.getString(1));
+                    .first(session, row -> row.getString("submissions"));
         }
     }
 }

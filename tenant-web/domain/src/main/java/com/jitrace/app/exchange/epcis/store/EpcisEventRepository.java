@@ -128,7 +128,7 @@ public class EpcisEventRepository {
             Sql.of(
                             "SELECT event_key, hash FROM epcis_event WHERE event_key IN (?)",
                             keys.subList(from, Math.min(keys.size(), from + KEYS_PER_QUERY_MAX)))
-                    .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                    .list(session, row -> Map.entry(row.getString("event_key"), row.getString("hash")))
                     .forEach(one -> all.put(one.getKey(), one.getValue()));
         }
         return all;
@@ -141,7 +141,10 @@ public class EpcisEventRepository {
 
     public List<Row> where(Sql condition) {
         return Sql.of("SELECT " + KEPT_COLUMNS + ", id, record_time, leaf_index FROM epcis_event WHERE ?", condition)
-                .list(session, row -> new Row(row.getLong(5), kept(row), row.getLong(6), row.getLong(7)))
+                .list(
+                        session,
+                        row -> new Row(
+                                row.getLong("id"), kept(row), row.getLong("record_time"), row.getLong("leaf_index")))
                 .stream()
                 .sorted(Comparator.comparingLong(Row::id))
                 .toList();

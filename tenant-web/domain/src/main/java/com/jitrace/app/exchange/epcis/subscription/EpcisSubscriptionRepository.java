@@ -58,7 +58,7 @@ class EpcisSubscriptionRepository {
 
     byte[] wrappedKey(String id) {
         return Sql.of("SELECT wrapped_key FROM epcis_subscription WHERE id = ?", id)
-                .list(session, row -> row.getBytes(1))
+                .list(session, row -> row.getBytes("wrapped_key"))
                 .getFirst();
     }
 

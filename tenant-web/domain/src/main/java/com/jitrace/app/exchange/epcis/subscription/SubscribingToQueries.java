@@ -122,7 +122,7 @@ public class SubscribingToQueries {
         return unitOfWork.inDatabaseOf(team.leader().organisation(), () -> {
             requireQuery(query);
             return Sql.of("SELECT definition FROM epcis_subscription WHERE query_name = ? ORDER BY id", query)
-                    .list(session, row -> JsonFactory.read(row.getString(1)));
+                    .list(session, row -> JsonFactory.read(row.getString("definition")));
         });
     }
 

@@ -25,7 +25,10 @@ class RouteFileRepository {
 
     Optional<OutgoingFile> undelivered(Route route) {
         return Sql.of("SELECT name, count, content FROM route_file WHERE route_id = ?", route.id())
-                .list(session, row -> new OutgoingFile(row.getString(1), row.getInt(2), unpacked(row.getBytes(3))))
+                .list(
+                        session,
+                        row -> new OutgoingFile(
+                                row.getString("name"), row.getInt("count"), unpacked(row.getBytes("content"))))
                 .stream()
                 .findFirst();
     }

@@ -134,7 +134,8 @@ public class TableFileQueries {
                     .readDatabaseOf(
                             party.tenant(),
                             () -> query.list(
-                                    session, row -> List.of(row.getString(1), row.getString(2), row.getString(3))))
+                                    session,
+                                    row -> List.of(row.getString("gtin"), row.getString("name"), row.getString("ref"))))
                     .forEach(batch -> batches.put(batch.getLast(), batch));
         }
         return new OutgoingTable(

@@ -37,7 +37,7 @@ class OwnedPieceQueries {
                         some.batch(),
                         some.ranges().ranges().getFirst().first(),
                         some.ranges().last())
-                .list(session, row -> row.getInt(1))
+                .list(session, row -> row.getInt("first_index"))
                 .stream()
                 .filter(some.ranges()::contains)
                 .map(index -> BlockedGoods.of(BlockReason.OWNED, NamedGoods.items(some.batch(), index, index), ""));

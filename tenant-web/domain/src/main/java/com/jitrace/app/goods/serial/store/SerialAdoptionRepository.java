@@ -80,7 +80,7 @@ public class SerialAdoptionRepository {
 
     public byte[] tree(String ref) {
         return Sql.of("SELECT upper_nodes FROM serial_tree WHERE ref = ?", ref)
-                .first(session, row -> row.getBytes(1))
+                .first(session, row -> row.getBytes("upper_nodes"))
                 .orElseThrow();
     }
 

@@ -80,7 +80,7 @@ public class SerialIndexRepository {
                         some.stream().map(IndexEntry::hash).toList(),
                         scope(adoption.serial("")),
                         adoption.ref())
-                .first(session, row -> IndexEntry.of(row.getBytes(1), 0))
+                .first(session, row -> IndexEntry.of(row.getBytes("hash"), 0))
                 .flatMap(taken -> some.stream().filter(taken::hasHashOf).findFirst())
                 .map(one -> new Duplicate(one.item(), Optional.empty()));
     }
@@ -163,7 +163,8 @@ public class SerialIndexRepository {
                 .first(
                         session,
                         row -> Map.entry(
-                                new SerialIndex.AdoptedItem(brand, row.getString(1), row.getInt(2)), row.getBytes(3)));
+                                new SerialIndex.AdoptedItem(brand, row.getString("ref"), row.getInt("item_index")),
+                                row.getBytes("sealed")));
     }
 
     boolean hasSupplyLinks(String ref) {

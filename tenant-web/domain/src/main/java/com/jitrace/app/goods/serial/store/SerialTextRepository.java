@@ -20,7 +20,7 @@ class SerialTextRepository {
     }
 
     Optional<byte[]> wrappedKey() {
-        return Sql.of("SELECT wrapped_key FROM serial_key").first(session, row -> row.getBytes(1));
+        return Sql.of("SELECT wrapped_key FROM serial_key").first(session, row -> row.getBytes("wrapped_key"));
     }
 
     List<Map.Entry<Integer, byte[]>> blocks(String ref, int first, int blocksMax) {
@@ -29,6 +29,6 @@ class SerialTextRepository {
                         ref,
                         first,
                         blocksMax)
-                .list(session, row -> Map.entry(row.getInt(1), row.getBytes(2)));
+                .list(session, row -> Map.entry(row.getInt("number"), row.getBytes("sealed")));
     }
 }
