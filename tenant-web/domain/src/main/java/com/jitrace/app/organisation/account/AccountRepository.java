@@ -15,12 +15,10 @@ import org.hibernate.Session;
 class AccountRepository {
 
     private final Session session;
-    private final AccountQueries accountQueries;
 
     @Inject
-    AccountRepository(Session session, AccountQueries accountQueries) {
+    AccountRepository(Session session) {
         this.session = session;
-        this.accountQueries = accountQueries;
     }
 
     void endLinks(Sql which, long now) {
@@ -40,7 +38,7 @@ class AccountRepository {
         Account account = session.find(Account.class, link.accountId());
         return new HelpingWithPasswords.PendingLink(
                 account.organisationId(),
-                accountQueries.describe(account).organisationName(),
+                session.find(Organisation.class, account.organisationId()).name(),
                 account.login(),
                 session.find(Account.class, link.createdBy()).displayName());
     }

@@ -4,6 +4,7 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
@@ -24,19 +25,19 @@ public final class BlockedParts {
     private final ReadModelQueries readModelQueries;
     private final Map<String, LotDays> lotDays = new HashMap<>();
     private final List<RecallFlag> recalls;
-    private final BlockedContents.Factory blockedContentsFactory;
+    private final PartQueries partQueries;
     private final HoldQueries holdQueries;
     private final PartHoldRepository partHoldRepository;
     private final UnitRepository unitRepository;
     private final Map<String, List<PartHold.Target>> holds = new HashMap<>();
 
     public BlockedParts(
-            BlockedContents.Factory blockedContentsFactory,
+            PartQueries partQueries,
             HoldQueries holdQueries,
             PartHoldRepository partHoldRepository,
             UnitRepository unitRepository,
             ReadModelQueries readModelQueries) {
-        this.blockedContentsFactory = blockedContentsFactory;
+        this.partQueries = partQueries;
         this.holdQueries = holdQueries;
         this.partHoldRepository = partHoldRepository;
         this.unitRepository = unitRepository;
@@ -53,7 +54,7 @@ public final class BlockedParts {
     public PartObstacles obstacles(String product, String ref, Run.Span items, long now, String region) {
         return new PartObstacles(
                 this,
-                blockedContentsFactory.create(readModelQueries, this).inside(ref, items),
+                new BlockedContents(partQueries, readModelQueries, this).inside(ref, items),
                 product,
                 ref,
                 now,
@@ -137,26 +138,25 @@ public final class BlockedParts {
     /** Holds what each {@link BlockedParts} needs, so that its callers do not. */
     @Dependent
     public static class Factory {
-        private final BlockedContents.Factory blockedContentsFactory;
+        private final PartQueries partQueries;
         private final HoldQueries holdQueries;
         private final PartHoldRepository partHoldRepository;
         private final UnitRepository unitRepository;
 
         @Inject
         Factory(
-                BlockedContents.Factory blockedContentsFactory,
+                PartQueries partQueries,
                 HoldQueries holdQueries,
                 PartHoldRepository partHoldRepository,
                 UnitRepository unitRepository) {
-            this.blockedContentsFactory = blockedContentsFactory;
+            this.partQueries = partQueries;
             this.holdQueries = holdQueries;
             this.partHoldRepository = partHoldRepository;
             this.unitRepository = unitRepository;
         }
 
         public BlockedParts create(ReadModelQueries readModelQueries) {
-            return new BlockedParts(
-                    blockedContentsFactory, holdQueries, partHoldRepository, unitRepository, readModelQueries);
+            return new BlockedParts(partQueries, holdQueries, partHoldRepository, unitRepository, readModelQueries);
         }
     }
 }

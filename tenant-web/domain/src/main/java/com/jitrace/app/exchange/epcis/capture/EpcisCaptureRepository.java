@@ -28,11 +28,7 @@ import org.hibernate.Session;
 
 /** The rows of one capture, in the caller's session. */
 record EpcisCaptureRepository(
-        Factory epcisCaptureRepositoryFactory,
-        OpenEventRepository openEventRepository,
-        LongRowRepository longRowRepository,
-        Session session,
-        long number) {
+        OpenEventRepository openEventRepository, LongRowRepository longRowRepository, Session session, long number) {
     private static final int RANGE_PLACES_MIN = 32;
 
     Capture read(int errorsMax) {
@@ -67,7 +63,7 @@ record EpcisCaptureRepository(
                         refuses,
                         StoredOnly.PREFIX + "%",
                         rowsMax)
-                .list(session, epcisCaptureRepositoryFactory::fault);
+                .list(session, EpcisCaptureRepository::fault);
     }
 
     private List<EventFault> waits(int rowsMax) {
@@ -75,7 +71,7 @@ record EpcisCaptureRepository(
                         "SELECT place, code, CONCAT('The event waits. ', detail) FROM epcis_open WHERE capture = ? AND cause <> 'REFUSED' ORDER BY place LIMIT ?",
                         number,
                         rowsMax)
-                .list(session, epcisCaptureRepositoryFactory::fault);
+                .list(session, EpcisCaptureRepository::fault);
     }
 
     private List<Capture.StoredReason> notes() {
@@ -85,14 +81,13 @@ record EpcisCaptureRepository(
                         StoredOnly.PREFIX + "%")
                 .list(
                         session,
-                        row -> new Capture.StoredReason(
-                                epcisCaptureRepositoryFactory.fault(row), row.getInt("events")));
+                        row -> new Capture.StoredReason(EpcisCaptureRepository.fault(row), row.getInt("events")));
     }
 
     /** Warnings and notes, by the place of their event. */
     Map<Integer, List<EventFault>> remarks() {
         return Sql.of("SELECT place, code, detail FROM epcis_fault WHERE capture = ? AND NOT refuses", number)
-                .list(session, epcisCaptureRepositoryFactory::fault)
+                .list(session, EpcisCaptureRepository::fault)
                 .stream()
                 .collect(Collectors.groupingBy(EventFault::event));
     }
@@ -303,6 +298,10 @@ record EpcisCaptureRepository(
         }
     }
 
+    static EventFault fault(ResultSet row) throws SQLException {
+        return new EventFault(row.getInt(1), row.getString(2), row.getString(3));
+    }
+
     /** Holds what each {@link EpcisCaptureRepository} needs, so that its callers do not. */
     @Dependent
     static class Factory {
@@ -318,7 +317,7 @@ record EpcisCaptureRepository(
         }
 
         EpcisCaptureRepository create(long number) {
-            return new EpcisCaptureRepository(this, openEventRepository, longRowRepository, session, number);
+            return new EpcisCaptureRepository(openEventRepository, longRowRepository, session, number);
         }
 
         Optional<EpcisCaptureRepository> of(String id) {
@@ -326,13 +325,9 @@ record EpcisCaptureRepository(
                     .list(
                             session,
                             row -> new EpcisCaptureRepository(
-                                    this, openEventRepository, longRowRepository, session, row.getLong("number")))
+                                    openEventRepository, longRowRepository, session, row.getLong("number")))
                     .stream()
                     .findFirst();
-        }
-
-        EventFault fault(ResultSet row) throws SQLException {
-            return new EventFault(row.getInt(1), row.getString(2), row.getString(3));
         }
     }
 }

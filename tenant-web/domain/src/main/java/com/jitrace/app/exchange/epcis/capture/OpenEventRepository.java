@@ -43,18 +43,15 @@ class OpenEventRepository {
     record OpenEvent(long capture, String key, EventHold hold) {}
 
     private final Session session;
-    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+
     private final HandlingOpenEvents handlingOpenEvents;
     private final LongRowRepository longRowRepository;
 
     @Inject
-    OpenEventRepository(
-            Session session,
-            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
-            HandlingOpenEvents handlingOpenEvents,
-            LongRowRepository longRowRepository) {
+    OpenEventRepository(Session session, HandlingOpenEvents handlingOpenEvents, LongRowRepository longRowRepository) {
+
         this.session = session;
-        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+
         this.handlingOpenEvents = handlingOpenEvents;
         this.longRowRepository = longRowRepository;
     }
@@ -72,7 +69,7 @@ class OpenEventRepository {
 
     EventHold hold(ResultSet row) throws SQLException {
         return new EventHold(
-                epcisCaptureRepositoryFactory.fault(row),
+                EpcisCaptureRepository.fault(row),
                 EventHold.Cause.valueOf(row.getString(4)),
                 row.getString(5),
                 row.getString(6).lines().toList());
@@ -173,7 +170,7 @@ class OpenEventRepository {
     /** Ends the wait, and tells the rows' captures. An event that had moved a part of its goods is counted already. */
     void close(List<OpenEvent> rows, boolean moved, Function<OpenEvent, List<EventFault>> remarks, long now) {
         byCapture(rows).forEach((number, some) -> {
-            EpcisCaptureRepository capture = epcisCaptureRepositoryFactory.create(number);
+            EpcisCaptureRepository capture = new EpcisCaptureRepository(this, longRowRepository, session, number);
             capture.set(
                     moved ? "events_moved = events_moved + ?" : "events_noted = events_noted + ?",
                     some.stream().filter(row -> row.hold().rest().isEmpty()).count());
@@ -192,7 +189,7 @@ class OpenEventRepository {
     }
 
     HandlingOpenEvents.OpenDocument openDocument(ListedCapture open) {
-        EpcisCaptureRepository rows = epcisCaptureRepositoryFactory.create(open.capture());
+        EpcisCaptureRepository rows = new EpcisCaptureRepository(this, longRowRepository, session, open.capture());
         return new HandlingOpenEvents.OpenDocument(
                 rows.read(1),
                 open.refused(),
