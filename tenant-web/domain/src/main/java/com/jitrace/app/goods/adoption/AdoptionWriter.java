@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.adoption;
 
 import com.jitrace.app.goods.code.BatchRefs;
-import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CommitmentTree;
 import com.jitrace.app.goods.code.IssuingCodes;
 import com.jitrace.app.goods.code.OrderingCodes;
@@ -32,7 +32,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** The writes of an adoption, whether one transaction has them all or a job has many. Refusals are thrown as {@link NotAdopted}. */
 @ApplicationScoped
@@ -43,10 +42,10 @@ class AdoptionWriter {
     private final QuotaReservation quota;
     private final IssuingCodes issuing;
     private final Outbox outbox;
-    private final Session session;
     private final AdoptionQueries adoptionQueries;
     private final SerialAdoptionRepository serialAdoptionRepository;
     private final SerialIndexRepository serialIndexRepository;
+    private final CodeBatchRepository codeBatchRepository;
 
     @Inject
     AdoptionWriter(
@@ -56,20 +55,20 @@ class AdoptionWriter {
             QuotaReservation quota,
             IssuingCodes issuing,
             Outbox outbox,
-            Session session,
             AdoptionQueries adoptionQueries,
             SerialAdoptionRepository serialAdoptionRepository,
-            SerialIndexRepository serialIndexRepository) {
+            SerialIndexRepository serialIndexRepository,
+            CodeBatchRepository codeBatchRepository) {
         this.unitOfWork = unitOfWork;
         this.refs = refs;
         this.texts = texts;
         this.quota = quota;
         this.issuing = issuing;
         this.outbox = outbox;
-        this.session = session;
         this.adoptionQueries = adoptionQueries;
         this.serialAdoptionRepository = serialAdoptionRepository;
         this.serialIndexRepository = serialIndexRepository;
+        this.codeBatchRepository = codeBatchRepository;
     }
 
     /** Creates it the first time; call it outside transactions. */
@@ -135,7 +134,8 @@ class AdoptionWriter {
     long send(SignedIn issuer, Adoption adoption, List<Hash> blockRoots, CommitmentTree codes) {
         CommitmentTree serials = CommitmentTree.of(adoption.count(), blockRoots);
         String brandParty = adoptionQueries
-                .findLicence(session.find(CodeBatch.class, adoption.ref()).licenceId())
+                .findLicence(
+                        codeBatchRepository.find(adoption.ref()).orElseThrow().licenceId())
                 .orElseThrow()
                 .brand();
         outbox.add(

@@ -4,14 +4,12 @@ import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import org.hibernate.Session;
+import java.util.function.Consumer;
 
 /** Lets a brand say which products get their serials from a line or a maker. */
 @ApplicationScoped
@@ -22,7 +20,6 @@ public class PermittingSerials {
 
     private final UnitOfWork unitOfWork;
     private final Catalogue catalogue;
-    private final Session session;
     private final AdoptionQueries adoptionQueries;
     private final SerialPermitRepository serialPermitRepository;
 
@@ -30,12 +27,10 @@ public class PermittingSerials {
     PermittingSerials(
             UnitOfWork unitOfWork,
             Catalogue catalogue,
-            Session session,
             AdoptionQueries adoptionQueries,
             SerialPermitRepository serialPermitRepository) {
         this.unitOfWork = unitOfWork;
         this.catalogue = catalogue;
-        this.session = session;
         this.adoptionQueries = adoptionQueries;
         this.serialPermitRepository = serialPermitRepository;
     }
@@ -54,24 +49,22 @@ public class PermittingSerials {
     public boolean permit(String gtin, boolean random, long partnerSerialsMax) {
         return change(
                 gtin,
-                digits -> Sql.of(
-                        "REPLACE INTO serial_permit (gtin, guessable, partner_serials_max, granted_by) VALUES (?)",
-                        List.of(
-                                digits,
-                                !random,
-                                Math.max(0, partnerSerialsMax),
-                                unitOfWork.user().accountId())));
+                digits -> serialPermitRepository.store(
+                        digits,
+                        !random,
+                        Math.max(0, partnerSerialsMax),
+                        unitOfWork.user().accountId()));
     }
 
     /** Adopted serials stay. False if the brand has no such product. */
     public boolean withdraw(String gtin) {
-        return change(gtin, digits -> Sql.of("DELETE FROM serial_permit WHERE gtin = ?", digits));
+        return change(gtin, serialPermitRepository::delete);
     }
 
-    private boolean change(String gtin, Function<String, Sql> statement) {
+    private boolean change(String gtin, Consumer<String> change) {
         return product(gtin)
                 .map(product -> unitOfWork.inTransaction(() -> {
-                    statement.apply(product.gtin()).execute(session);
+                    change.accept(product.gtin());
                     return true;
                 }))
                 .orElse(false);

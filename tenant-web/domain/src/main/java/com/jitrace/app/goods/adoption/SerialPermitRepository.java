@@ -25,4 +25,16 @@ public class SerialPermitRepository {
     Optional<SerialPermit> find(String gtin) {
         return Sql.of("SELECT * FROM serial_permit WHERE gtin = ?", gtin).first(session, SerialPermit.class);
     }
+
+    /** Replaces an earlier permit. */
+    void store(String gtin, boolean guessable, long partnerSerialsMax, String grantedBy) {
+        Sql.of(
+                        "REPLACE INTO serial_permit (gtin, guessable, partner_serials_max, granted_by) VALUES (?)",
+                        List.of(gtin, guessable, partnerSerialsMax, grantedBy))
+                .execute(session);
+    }
+
+    void delete(String gtin) {
+        Sql.of("DELETE FROM serial_permit WHERE gtin = ?", gtin).execute(session);
+    }
 }

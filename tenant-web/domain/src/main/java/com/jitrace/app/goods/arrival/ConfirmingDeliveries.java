@@ -6,13 +6,10 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Lets a brand say what it knows of deliveries. Nothing reaches the chain, because nobody may sign a receipt for a partner. */
 @ApplicationScoped
@@ -21,21 +18,21 @@ public class ConfirmingDeliveries {
     private final UnitOfWork unitOfWork;
     private final Events events;
     private final SecurityLog log;
-    private final Session session;
     private final PartnershipRepository partnershipRepository;
+    private final DeliveryConfirmationQueries deliveryConfirmationQueries;
 
     @Inject
     ConfirmingDeliveries(
             UnitOfWork unitOfWork,
             Events events,
             SecurityLog log,
-            Session session,
-            PartnershipRepository partnershipRepository) {
+            PartnershipRepository partnershipRepository,
+            DeliveryConfirmationQueries deliveryConfirmationQueries) {
         this.unitOfWork = unitOfWork;
         this.events = events;
         this.log = log;
-        this.session = session;
         this.partnershipRepository = partnershipRepository;
+        this.deliveryConfirmationQueries = deliveryConfirmationQueries;
     }
 
     /**
@@ -44,15 +41,11 @@ public class ConfirmingDeliveries {
      * @param batch only this one, or "" for all
      */
     public Optional<Long> confirm(String party, String batch) {
-        Sql goods = StockQueries.onTheWayTo(party, batch);
+
         return unitOfWork.inTransaction(() -> partnershipRepository.name(party).map(name -> {
-            long items = Sql.of("SELECT SUM(items) FROM (?) g", goods).number(session);
+            long items = deliveryConfirmationQueries.itemsOnTheWay(party, batch);
             if (items > 0) {
-                Sql.of(
-                                "REPLACE INTO delivery_confirmation (ref, custodian, addressee, place, items, confirmed_at) SELECT g.*, ? FROM (?) g",
-                                unitOfWork.now(),
-                                goods)
-                        .execute(session);
+                deliveryConfirmationQueries.confirm(party, batch, unitOfWork.now());
                 events.publish(new DeliveriesConfirmed(unitOfWork.newId(), party));
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.DELIVERY_CONFIRMED, name + ": " + items);
             }

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.arrival;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -39,5 +40,20 @@ public class DeliveryConfirmationQueries {
                                 way.custodian(),
                                 way.place())
                         .number(session));
+    }
+
+    /** @param ref a batch, or "" for all */
+    long itemsOnTheWay(String party, String ref) {
+        return Sql.of("SELECT SUM(items) FROM (?) g", StockQueries.onTheWayTo(party, ref))
+                .number(session);
+    }
+
+    /** Confirms the goods that {@link #itemsOnTheWay} counts. */
+    void confirm(String party, String ref, long now) {
+        Sql.of(
+                        "REPLACE INTO delivery_confirmation (ref, custodian, addressee, place, items, confirmed_at) SELECT g.*, ? FROM (?) g",
+                        now,
+                        StockQueries.onTheWayTo(party, ref))
+                .execute(session);
     }
 }

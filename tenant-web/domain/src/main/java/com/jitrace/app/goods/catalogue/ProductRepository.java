@@ -1,14 +1,19 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.extension.PackDescription;
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.Produces;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Reads and writes the table {@code product} in the open database. */
@@ -117,5 +122,16 @@ public class ProductRepository {
 
     public List<String> nameOf(String product) {
         return Sql.of("SELECT name FROM product WHERE id = ?", product).texts(session);
+    }
+
+    @Produces
+    static FeatureUse useOfProduct() {
+        return new FeatureUse(Feature.PRODUCTS, "SELECT 1 FROM product");
+    }
+
+    /** Also of withdrawn products. */
+    public Map<String, String> namesById() {
+        return allNames().list(session, row -> Map.entry(row.getString("id"), row.getString("name"))).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

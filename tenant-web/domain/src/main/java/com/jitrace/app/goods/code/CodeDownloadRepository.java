@@ -25,7 +25,7 @@ public class CodeDownloadRepository {
                 .getSingleResult();
     }
 
-    void insert(CodeLink codeLink) {
+    public void insert(CodeLink codeLink) {
         session.persist(codeLink);
     }
 

@@ -26,7 +26,6 @@ class ContextFacts {
     private static final QueryCache.Query<Optional<Described>> PRODUCT = new QueryCache.Query<>(
             found -> found.map(one -> one.sheet().memoryBytes()).orElse(0), "product", "code_batch");
     private static final QueryCache.Query<Optional<ProductionLot>> LOT = new QueryCache.Query<>("production_lot");
-    private static final QueryCache.Query<List<RecallFlag>> RECALLS = new QueryCache.Query<>("rm_recall");
 
     record Described(Product product, ProductData sheet) {}
 
@@ -97,6 +96,7 @@ class ContextFacts {
     }
 
     List<RecallFlag> recalls() {
-        return cache.get(RECALLS, List.of(), () -> List.copyOf(readModelQueries.recallsInForce()));
+        return cache.get(
+                ReadModelQueries.RECALLS_IN_FORCE, List.of(), () -> List.copyOf(readModelQueries.recallsInForce()));
     }
 }

@@ -6,6 +6,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.GoodsGroup;
+import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
@@ -71,8 +73,8 @@ public class GoodsAtHand {
     private final Organisations organisations;
     private final ReadModelQueries readModelQueries;
     private final UnitLabelRepository unitLabelRepository;
-    private final CustodyQueries custodyQueries;
     private final UnitRepository unitRepository;
+    private final GoodsSumQueries goodsSumQueries;
 
     @Inject
     GoodsAtHand(
@@ -80,14 +82,14 @@ public class GoodsAtHand {
             Organisations organisations,
             ReadModelQueries readModelQueries,
             UnitLabelRepository unitLabelRepository,
-            CustodyQueries custodyQueries,
-            UnitRepository unitRepository) {
+            UnitRepository unitRepository,
+            GoodsSumQueries goodsSumQueries) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.readModelQueries = readModelQueries;
         this.unitLabelRepository = unitLabelRepository;
-        this.custodyQueries = custodyQueries;
         this.unitRepository = unitRepository;
+        this.goodsSumQueries = goodsSumQueries;
     }
 
     /** Goods that this organisation holds, sorted by place. */
@@ -129,8 +131,8 @@ public class GoodsAtHand {
                 .mapToLong(event -> event.blockTime())
                 .max()
                 .orElse(0);
-        TransitTime time = new TransitTime(
-                custodyQueries.usualTransitMillis(row.ref(), row.run().state()));
+        TransitTime time = new TransitTime(goodsSumQueries.usualTransitMillis(
+                GoodsGroup.of(row.ref(), row.run().state())));
         return new UnderWay(
                 lot(row), row.run().state().addressee(), since, since > 0 && unitOfWork.now() > time.due(since));
     }

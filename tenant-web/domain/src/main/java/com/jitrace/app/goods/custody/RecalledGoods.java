@@ -19,6 +19,7 @@ import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.RunRepository;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -68,8 +69,8 @@ public class RecalledGoods {
     private final VisibleCodes visibleCodes;
     private final ReadModelQueries readModelQueries;
     private final DocumentRepository documentRepository;
-    private final CustodyQueries custodyQueries;
     private final UnitRepository unitRepository;
+    private final RunRepository runRepository;
 
     @Inject
     RecalledGoods(
@@ -78,15 +79,15 @@ public class RecalledGoods {
             VisibleCodes visibleCodes,
             ReadModelQueries readModelQueries,
             DocumentRepository documentRepository,
-            CustodyQueries custodyQueries,
-            UnitRepository unitRepository) {
+            UnitRepository unitRepository,
+            RunRepository runRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.visibleCodes = visibleCodes;
         this.readModelQueries = readModelQueries;
         this.documentRepository = documentRepository;
-        this.custodyQueries = custodyQueries;
         this.unitRepository = unitRepository;
+        this.runRepository = runRepository;
     }
 
     /** The recalled goods that the signed-in organisation holds or expects, without its own products, whose recalls it decided itself. */
@@ -105,7 +106,7 @@ public class RecalledGoods {
             if (!hasRecalls(party.tenant())) {
                 continue;
             }
-            List<Hull> hulls = unitOfWork.inDatabaseOf(self, () -> custodyQueries.hulls(party.id())).stream()
+            List<Hull> hulls = unitOfWork.inDatabaseOf(self, () -> runRepository.boundsAt(party.id())).stream()
                     .flatMap(items -> hull(self, items).stream())
                     .toList();
             List<Flagged> flagged = flagged(party.tenant(), hulls);

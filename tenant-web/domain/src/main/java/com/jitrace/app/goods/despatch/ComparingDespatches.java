@@ -113,7 +113,7 @@ class ComparingDespatches implements Subscriber {
     /** Empty while a shipment is pending, because its goods would count as missing; its outcome starts the next comparison. */
     private Optional<SenderSide> senderSide(String id) {
 
-        if (despatchRepository.hasEntry(id, "entry IS NULL")) {
+        if (despatchRepository.hasPendingEntry(id)) {
             return Optional.empty();
         }
         Map<String, String> entries = despatchRepository.entries(id);
@@ -123,7 +123,7 @@ class ComparingDespatches implements Subscriber {
             throw new IllegalStateException("the read model does not have all shipments of despatch " + id + " yet");
         }
         return Optional.of(new SenderSide(
-                entries, shipments, despatchStepQueries.after(shipments), despatchRepository.hasEntry(id, "TRUE")));
+                entries, shipments, despatchStepQueries.after(shipments), despatchRepository.hasEntries(id)));
     }
 
     private ReceiverSide receiverSide(OrganisationId receiver, Despatch despatch, SenderSide sent) {

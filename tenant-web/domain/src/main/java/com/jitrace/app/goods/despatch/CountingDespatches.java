@@ -37,9 +37,9 @@ public class CountingDespatches {
     public Optional<Despatch> incoming(String named) {
         String number = DespatchAdvice.of("", named).despatch();
         return unitOfWork.inTransaction(() -> {
-            List<Despatch> found = DespatchRepository.incomingByNumber(despatchRepository, number);
+            List<Despatch> found = despatchRepository.incomingByNumber(number);
             if (found.isEmpty()) {
-                found = DespatchRepository.incomingByOrder(despatchRepository, number);
+                found = despatchRepository.incomingByOrder(number);
             }
             return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
         });

@@ -19,10 +19,10 @@ public class DespatchNumberQueries {
         this.despatchRepository = despatchRepository;
     }
 
-    /** The rows {@code id, number, orders} of the despatches whose number or order contains the text, newest first. */
+    /** The rows {@code id, name, detail, is_exact} of the despatches whose number or order contains the text, newest first. */
     public static Sql containing(String text) {
         return Sql.of(
-                "SELECT id, number, REPLACE(orders, ?, ', '), FALSE FROM despatch WHERE number LIKE ? OR orders LIKE ? ORDER BY changed_at DESC",
+                "SELECT id, number AS name, REPLACE(orders, ?, ', ') AS detail, FALSE AS is_exact FROM despatch WHERE number LIKE ? OR orders LIKE ? ORDER BY changed_at DESC",
                 "\n",
                 Sql.containing(text),
                 Sql.containing(text));

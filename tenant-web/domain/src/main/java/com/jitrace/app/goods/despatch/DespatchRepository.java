@@ -3,13 +3,17 @@ package com.jitrace.app.goods.despatch;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.DespatchAdvice.AdviceLine;
 import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
+import jakarta.ws.rs.Produces;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -61,14 +65,14 @@ public class DespatchRepository {
     /** The despatch number, or else the order number, of those of these entries that have one. */
     public Map<String, String> numbersOf(Collection<String> entries) {
         Sql rows = Sql.of(
-                "IF(d.number = '', e.order_number, d.number) FROM despatch_entry e JOIN despatch d ON d.id = e.despatch_id");
+                "IF(d.number = '', e.order_number, d.number) AS paper_number FROM despatch_entry e JOIN despatch d ON d.id = e.despatch_id");
         return Sql.of(
                         "SELECT e.entry, ? WHERE e.entry IN (?) UNION SELECT CONCAT(o.batch_id, ':', o.first_entry + e.statement_index), ?"
                                 + " JOIN outbox o ON o.id = e.outbox_id WHERE e.entry IS NULL AND o.batch_id IS NOT NULL",
                         rows,
                         entries,
                         rows)
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                .list(session, row -> Map.entry(row.getString("entry"), row.getString("paper_number")))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
@@ -171,7 +175,16 @@ public class DespatchRepository {
                 "");
     }
 
-    boolean hasEntry(String id, String condition) {
+    boolean hasEntries(String id) {
+        return hasEntry(id, "TRUE");
+    }
+
+    /** Whether the chain has yet to decide on one of its shipments. */
+    boolean hasPendingEntry(String id) {
+        return hasEntry(id, "entry IS NULL");
+    }
+
+    private boolean hasEntry(String id, String condition) {
         return Sql.of("SELECT EXISTS (SELECT 1 FROM despatch_entry WHERE despatch_id = ? AND " + condition + ")", id)
                         .number(session)
                 == 1;
@@ -239,18 +252,18 @@ public class DespatchRepository {
         long since = entry.act().equals("correct") ? entry.blockTime() - CORRECTED_WITHIN.toMillis() : Long.MAX_VALUE;
         return Sql.of(
                         "SELECT id FROM despatch d WHERE (differs = TRUE OR differs = FALSE AND changed_at > ?)"
-                                + " AND EXISTS (SELECT 1 FROM rm_event e WHERE e.entry = ? AND LOCATE(CONCAT(e.ref, '/'), CONCAT(d.shipped, d.counted)) > 0)",
+                                + " AND EXISTS (SELECT 1 FROM (?) e WHERE LOCATE(CONCAT(e.ref, '/'), CONCAT(d.shipped, d.counted)) > 0)",
                         since,
-                        entry.entry())
+                        MovementStepQueries.batchesOfEntry(entry.entry()))
                 .texts(session);
     }
 
-    static List<Despatch> incomingByNumber(DespatchRepository rows, String number) {
-        return rows.where(Sql.of("NOT by_us AND (id = ? OR number = ?) LIMIT 2", Sql.ascii(number), number));
+    List<Despatch> incomingByNumber(String number) {
+        return where(Sql.of("NOT by_us AND (id = ? OR number = ?) LIMIT 2", Sql.ascii(number), number));
     }
 
-    static List<Despatch> incomingByOrder(DespatchRepository rows, String number) {
-        return rows.where(Sql.of(
+    List<Despatch> incomingByOrder(String number) {
+        return where(Sql.of(
                 "NOT by_us AND CONCAT('\n', orders, '\n') LIKE ? LIMIT 2", Sql.containing("\n" + number + "\n")));
     }
 
@@ -265,5 +278,10 @@ public class DespatchRepository {
     List<String> differingReceipts() {
         return Sql.of("SELECT id FROM despatch WHERE differs = TRUE AND NOT by_us AND counted_at > 0")
                 .texts(session);
+    }
+
+    @Produces
+    static FeatureUse useOfDespatch() {
+        return new FeatureUse(Feature.DESPATCHES, "SELECT 1 FROM despatch");
     }
 }

@@ -3,6 +3,8 @@ package com.jitrace.app.goods.despatch;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemQueries;
+import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -17,70 +19,53 @@ import org.hibernate.Session;
 class DespatchStepQueries {
 
     private final Session session;
+    private final MovementStepQueries movementStepQueries;
+    private final ItemQueries itemQueries;
 
     @Inject
-    DespatchStepQueries(Session session) {
+    DespatchStepQueries(Session session, MovementStepQueries movementStepQueries, ItemQueries itemQueries) {
         this.session = session;
+        this.movementStepQueries = movementStepQueries;
+        this.itemQueries = itemQueries;
     }
 
     List<ItemEvent> shipments(Set<String> entries) {
-        return entries.isEmpty()
-                ? List.of()
-                : session.createQuery("from ItemEvent e where e.entry in (:entries)", ItemEvent.class)
-                        .setParameterList("entries", entries)
-                        .list();
+        return movementStepQueries.ofEntries(entries);
     }
 
     /** The later steps that can end these shipments; some may be about other items of their batches. */
     List<ItemEvent> after(List<ItemEvent> shipments) {
         long leaf = shipments.stream().mapToLong(ItemEvent::leafIndex).min().orElse(0);
         return bounds(ShippedGoods.piecesOf(shipments)).stream()
-                .flatMap(some -> session
-                        .createQuery(
-                                "from ItemEvent e where e.ref = :ref and e.firstIndex <= :last and e.lastIndex >= :first"
-                                        + " and e.id.leafIndex > :leaf and e.act in ('receive', 'correct', 'cancel', 'destroy')",
-                                ItemEvent.class)
-                        .setParameter("ref", some.ref())
-                        .setParameter("first", some.span().first())
-                        .setParameter("last", some.span().last())
-                        .setParameter("leaf", leaf)
-                        .list()
-                        .stream())
+                .flatMap(some -> movementStepQueries.endingShipments(some.ref(), some.span(), leaf).stream())
                 .toList();
     }
 
     /** Those of the pieces that are on their way to these parties, or that they have received since a time. */
     Pieces recordedFor(List<String> parties, Pieces pieces, long since) {
         return bounds(pieces).stream()
-                .map(some -> Sql.of(
-                        "ref = ? AND first_index <= ? AND last_index >= ?",
-                        some.ref(),
-                        some.span().last(),
-                        some.span().first()))
-                .map(within -> pieces(Sql.of("rm_run WHERE ? AND addressee IN (?)", within, parties))
-                        .or(pieces(Sql.of(
-                                "rm_event WHERE ? AND act = 'receive' AND author IN (?) AND block_time >= ?",
-                                within,
-                                parties,
-                                since))))
+                .map(some -> pieces(some.ref(), itemQueries.onTheWayTo(parties, some.ref(), some.span()))
+                        .or(pieces(
+                                some.ref(), movementStepQueries.receivedBy(parties, some.ref(), some.span(), since))))
                 .reduce(Pieces.NONE, Pieces::or);
     }
 
     /** The pieces that this receiver has reported as missing since a time, in reports that are settled. */
     Pieces settled(Set<String> refs, long since) {
-        return pieces(Sql.of(
-                "delivery_report WHERE ref IN (?) AND kind = 'MISSING' AND NOT by_us AND ended <> '' AND reported_at >= ?",
-                refs,
-                since));
-    }
-
-    private Pieces pieces(Sql source) {
-        return Pieces.of(Sql.of("SELECT ref, first_index, last_index FROM ?", source)
+        return Pieces.of(Sql.of(
+                        "SELECT ref, first_index, last_index FROM delivery_report WHERE ref IN (?) AND kind = 'MISSING' AND NOT by_us AND ended <> '' AND reported_at >= ?",
+                        refs,
+                        since)
                 .list(
                         session,
                         row -> new Pieces.Stretch(
                                 row.getString("ref"),
                                 new Run.Span(row.getInt("first_index"), row.getInt("last_index")))));
+    }
+
+    private static Pieces pieces(String ref, List<Run.Span> spans) {
+        return Pieces.of(
+                spans.stream().map(span -> new Pieces.Stretch(ref, span)).toList());
     }
 
     /** For each batch, the range from its first piece to its last. */

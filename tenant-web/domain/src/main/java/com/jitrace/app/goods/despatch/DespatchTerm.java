@@ -1,7 +1,5 @@
 package com.jitrace.app.goods.despatch;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -16,10 +14,5 @@ class DespatchTerm {
     @Produces
     Term term() {
         return new Term("despatch", List.of("id"), "changed_at", "differs = FALSE", KEPT);
-    }
-
-    @Produces
-    static FeatureUse useOfDespatch() {
-        return new FeatureUse(Feature.DESPATCHES, "SELECT 1 FROM despatch");
     }
 }

@@ -2,7 +2,6 @@ package com.jitrace.app.goods.expected;
 
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.PackedUnit;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
 import com.jitrace.app.sync.readmodel.RunTable;
@@ -45,18 +44,12 @@ public class ExpectedGoodsReader {
     public record Wanted(List<BatchItems> items, Collection<String> units, boolean neighbours) {}
 
     private final Outbox outbox;
-    private final ReadModelQueries readModelQueries;
     private final RunTableRepository runTableRepository;
     private final UnitRepository unitRepository;
 
     @Inject
-    ExpectedGoodsReader(
-            Outbox outbox,
-            ReadModelQueries readModelQueries,
-            RunTableRepository runTableRepository,
-            UnitRepository unitRepository) {
+    ExpectedGoodsReader(Outbox outbox, RunTableRepository runTableRepository, UnitRepository unitRepository) {
         this.outbox = outbox;
-        this.readModelQueries = readModelQueries;
         this.runTableRepository = runTableRepository;
         this.unitRepository = unitRepository;
     }
@@ -116,7 +109,7 @@ public class ExpectedGoodsReader {
     /** Returns the units that the items are in. */
     private Set<String> readItems(List<BatchItems> items, ExpectedGoods goods) {
         Set<String> units = new HashSet<>();
-        RunBuffer certified = new RunBuffer(readModelQueries, runTableRepository, RunTable.READ_MODEL);
+        RunBuffer certified = runTableRepository.buffer(RunTable.READ_MODEL);
         certified.preload(items);
         for (BatchItems some : items) {
             for (Run.Span span : Run.Span.of(some)) {

@@ -5,7 +5,6 @@ import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
 import com.jitrace.app.sync.readmodel.RunTable;
@@ -23,25 +22,19 @@ import java.util.stream.Collectors;
 class ItemLotQueries {
     private final UnitOfWork unitOfWork;
     private final LotRepository lots;
-    private final ReadModelQueries readModelQueries;
     private final RunTableRepository runTableRepository;
 
     @Inject
-    ItemLotQueries(
-            UnitOfWork unitOfWork,
-            LotRepository lots,
-            ReadModelQueries readModelQueries,
-            RunTableRepository runTableRepository) {
+    ItemLotQueries(UnitOfWork unitOfWork, LotRepository lots, RunTableRepository runTableRepository) {
         this.unitOfWork = unitOfWork;
         this.lots = lots;
-        this.readModelQueries = readModelQueries;
         this.runTableRepository = runTableRepository;
     }
 
     /** The printed labels; an item without a lot is left out. */
     Map<IssuedItem, String> labels(OrganisationId brand, List<IssuedItem> items) {
         return unitOfWork.readDatabaseOf(brand, () -> {
-            RunBuffer runs = new RunBuffer(readModelQueries, runTableRepository, RunTable.READ_MODEL);
+            RunBuffer runs = runTableRepository.buffer(RunTable.READ_MODEL);
             Function<IssuedItem, Run.Span> span = item -> new Run.Span(item.index(), item.index());
             items.stream()
                     .collect(Collectors.groupingBy(IssuedItem::ref, Collectors.mapping(span, Collectors.toList())))

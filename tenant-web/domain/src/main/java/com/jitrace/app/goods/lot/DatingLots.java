@@ -9,12 +9,9 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.document.StoredValues;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
@@ -28,7 +25,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.hibernate.Session;
 
 /** Lists the signed-in brand's lots, and stores their days and attributes. A lot that is not known yet is opened, so that it has its days when it is released. */
 @ApplicationScoped
@@ -63,8 +59,8 @@ public class DatingLots {
     private final LotRepository lotRepository;
     private final Outbox outbox;
     private final EnabledPacks packs;
-    private final Session session;
     private final ProductRepository productRepository;
+    private final LotListQueries lotListQueries;
 
     @Inject
     DatingLots(
@@ -73,15 +69,15 @@ public class DatingLots {
             LotRepository lotRepository,
             Outbox outbox,
             EnabledPacks packs,
-            Session session,
-            ProductRepository productRepository) {
+            ProductRepository productRepository,
+            LotListQueries lotListQueries) {
         this.packs = packs;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.lotRepository = lotRepository;
         this.outbox = outbox;
-        this.session = session;
         this.productRepository = productRepository;
+        this.lotListQueries = lotListQueries;
     }
 
     /**
@@ -91,40 +87,13 @@ public class DatingLots {
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<LotRow> list(String text, int offset, int rowsMax) {
-        return rows(Sql.of(
-                "? ORDER BY l.created_at DESC, l.id LIMIT ? OFFSET ?",
-                LotRepository.source(text, ""),
-                Math.min(rowsMax, ROWS_MAX),
-                offset));
-    }
-
-    private List<LotRow> rows(Sql source) {
-        Sql query = Sql.of(
-                "SELECT l.id, p.id AS product_id, p.name, p.gtin, l.label, l.made_on, l.expires_on, l.best_before, ? AS items, ? AS unsold, l.attributes FROM ?",
-                LotQueries.items(true),
-                LotQueries.items(false),
-                source);
-        return unitOfWork.inTransaction(() -> query.list(
-                session,
-                row -> new LotRow(
-                        row.getString("id"),
-                        row.getString("product_id"),
-                        row.getString("name"),
-                        row.getString("gtin"),
-                        row.getString("label"),
-                        LotDays.of(row.getString("made_on"), row.getString("expires_on"), row.getString("best_before")),
-                        row.getLong("items"),
-                        row.getLong("unsold"),
-                        StoredValues.read(row.getString("attributes")))));
+        return unitOfWork.inTransaction(() -> lotListQueries.newestFirst(text, offset, Math.min(rowsMax, ROWS_MAX)));
     }
 
     public ListRows<LotRow> page(ListQuery query) {
-
         return unitOfWork
-                .inTransaction(() -> lotRepository.pageIds(query))
-                .load(ids -> rows(Sql.of(
-                        "production_lot l JOIN product p ON p.id = l.product_id WHERE ?",
-                        SqlList.inOrder("l.id", ids))));
+                .inTransaction(() -> lotListQueries.pageIds(query))
+                .load(ids -> unitOfWork.inTransaction(() -> lotListQueries.rows(ids)));
     }
 
     /** What packs and the brand add to a lot. */

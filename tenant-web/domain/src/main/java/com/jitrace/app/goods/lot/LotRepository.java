@@ -2,9 +2,6 @@ package com.jitrace.app.goods.lot;
 
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
-import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.Commitments;
@@ -178,33 +175,7 @@ public class LotRepository {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    static Sql source(String text, String sort) {
-        // one pass over the runs is faster than a look-up for each lot
-        Sql sums = Sql.of(
-                "LEFT JOIN (SELECT lot, SUM(?) AS total FROM rm_run USE INDEX (PRIMARY) GROUP BY lot) s ON s.lot = l.id",
-                LotQueries.itemsOfRow(sort.equals("items")));
-        return Sql.of(
-                "production_lot l JOIN product p ON p.id = l.product_id ? WHERE l.label COLLATE utf8mb4_unicode_ci LIKE ? OR p.name LIKE ? OR p.gtin LIKE ? OR l.id = ?",
-                List.of("items", "unsold").contains(sort) ? sums : Sql.of(""),
-                Sql.containing(text),
-                Sql.containing(text),
-                Sql.containing(Sql.ascii(text)),
-                Sql.ascii(text));
-    }
-
     public Optional<ProductionLot> findProductionLot(String id) {
         return Optional.ofNullable(session.find(ProductionLot.class, id));
-    }
-
-    ListRows<String> pageIds(ListQuery query) {
-        SqlList list = new SqlList("l.id", source(query.text(), query.sort()), "l.created_at DESC, l.id")
-                .sortable("lot", "l.label")
-                .sortable("product", "p.name")
-                .sortable("made", "l.made_on")
-                .sortable("expires", "l.expires_on")
-                .sortable("bestBefore", "l.best_before")
-                .sortable("items", "s.total")
-                .sortable("unsold", "s.total");
-        return list.keys(session, query);
     }
 }

@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.mark;
 
 import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
@@ -8,6 +10,7 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.Produces;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -198,5 +201,10 @@ public class GoodsMarkRepository {
 
     List<MarkedGoods> list(int rowsMax, int offset) {
         return this.newestFirst(Sql.of("LIMIT ? OFFSET ?", rowsMax, offset));
+    }
+
+    @Produces
+    static FeatureUse useOfGoodsMark() {
+        return new FeatureUse(Feature.MARKS, "SELECT 1 FROM goods_mark");
     }
 }

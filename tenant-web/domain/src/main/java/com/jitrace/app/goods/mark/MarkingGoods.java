@@ -7,13 +7,10 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
@@ -143,10 +140,5 @@ public class MarkingGoods {
     private void publish(GoodsMark mark, String title) {
         events.publish(new GoodsMarked(unitOfWork.newId()));
         log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.GOODS_MARKED, mark + ": " + title);
-    }
-
-    @Produces
-    static FeatureUse useOfGoodsMark() {
-        return new FeatureUse(Feature.MARKS, "SELECT 1 FROM goods_mark");
     }
 }

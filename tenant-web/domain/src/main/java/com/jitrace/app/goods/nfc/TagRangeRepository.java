@@ -1,13 +1,20 @@
 package com.jitrace.app.goods.nfc;
 
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.Produces;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import org.hibernate.Session;
 
 /** Reads and writes the table {@code tag_range} in the open database. */
@@ -24,7 +31,7 @@ class TagRangeRepository {
     }
 
     /** The time for a change, which is later than all others whatever the clocks of the web nodes say. */
-    long changeTime(long now) {
+    private long changeTime(long now) {
         return Math.max(
                 now,
                 Sql.of("SELECT MAX(GREATEST(created_at, withdrawn_at)) + 1 FROM tag_range")
@@ -49,10 +56,58 @@ class TagRangeRepository {
         return list.keys(session, query);
     }
 
-    void insert(String jobRunId, String ref, int first, int last, long now) {
+    void insert(String id, String ref, int first, int last, long now) {
         Sql.of(
                         "INSERT INTO tag_range (id, ref, first_index, last_index, created_at) VALUES (?) ON DUPLICATE KEY UPDATE id = id",
-                        List.of(jobRunId, ref, first, last, changeTime(now)))
+                        List.of(id, ref, first, last, changeTime(now)))
                 .execute(session);
+    }
+
+    @Produces
+    static FeatureUse useOfTagRange() {
+        return new FeatureUse(Feature.TAGS, "SELECT 1 FROM tag_range");
+    }
+
+    List<TaggingItems.TagRange> newestFirst(int offset, int rowsMax) {
+        return where(Sql.of("TRUE ORDER BY created_at DESC, id LIMIT ? OFFSET ?", rowsMax, offset));
+    }
+
+    /** In the order of the ids. */
+    List<TaggingItems.TagRange> findAll(List<String> ids) {
+        return where(SqlList.inOrder("id", ids));
+    }
+
+    Optional<Selection.Range> itemsOf(String id) {
+        return Sql.of("SELECT ref, first_index, last_index FROM tag_range WHERE id = ?", Sql.ascii(id))
+                .first(session, TagRangeRepository::items);
+    }
+
+    void withdrawWithin(Selection.Range items, long now) {
+        Sql.of(
+                        "UPDATE tag_range SET withdrawn_at = ? WHERE withdrawn_at = 0 AND ref = ? AND first_index >= ? AND last_index <= ?",
+                        changeTime(now),
+                        items.ref(),
+                        items.first(),
+                        items.last())
+                .execute(session);
+    }
+
+    private List<TaggingItems.TagRange> where(Sql condition) {
+        return Sql.of(
+                        "SELECT id, ref, first_index, last_index, created_at, withdrawn_at, (SELECT COUNT(*) FROM tag_tap t WHERE t.ref = r.ref"
+                                + " AND t.item_index BETWEEN r.first_index AND r.last_index AND t.chips <> '') AS tapped FROM tag_range r WHERE ?",
+                        condition)
+                .list(
+                        session,
+                        row -> new TaggingItems.TagRange(
+                                row.getString("id"),
+                                items(row),
+                                row.getLong("created_at"),
+                                row.getLong("withdrawn_at") > 0,
+                                row.getLong("tapped")));
+    }
+
+    private static Selection.Range items(ResultSet row) throws SQLException {
+        return new Selection.Range(row.getString("ref"), row.getInt("first_index"), row.getInt("last_index"));
     }
 }

@@ -17,11 +17,9 @@ import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -30,7 +28,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Gives items NFC tags. Their set-up file has codes and keys, so one person asks for it and an administrator approves. */
 @ApplicationScoped
@@ -57,7 +54,6 @@ public class TaggingItems implements Decidable {
     private final CodeLookup codeLookup;
     private final TwoPersons twoPersons;
     private final Jobs jobs;
-    private final Session session;
     private final TagRangeRepository tagRangeRepository;
 
     @Inject
@@ -66,13 +62,11 @@ public class TaggingItems implements Decidable {
             CodeLookup codeLookup,
             TwoPersons twoPersons,
             Jobs jobs,
-            Session session,
             TagRangeRepository tagRangeRepository) {
         this.unitOfWork = unitOfWork;
         this.codeLookup = codeLookup;
         this.twoPersons = twoPersons;
         this.jobs = jobs;
-        this.session = session;
         this.tagRangeRepository = tagRangeRepository;
     }
 
@@ -103,22 +97,7 @@ public class TaggingItems implements Decidable {
     /** Newest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public List<TagRange> list(int offset, int rowsMax) {
-        return ranges(Sql.of("TRUE ORDER BY created_at DESC, id LIMIT ? OFFSET ?", rowsMax, offset));
-    }
-
-    private List<TagRange> ranges(Sql condition) {
-        Sql ranges = Sql.of(
-                "SELECT id, ref, first_index, last_index, created_at, withdrawn_at, (SELECT COUNT(*) FROM tag_tap t WHERE t.ref = r.ref"
-                        + " AND t.item_index BETWEEN r.first_index AND r.last_index AND t.chips <> '') AS tapped FROM tag_range r WHERE ?",
-                condition);
-        return unitOfWork.inTransaction(() -> ranges.list(
-                session,
-                row -> new TagRange(
-                        row.getString("id"),
-                        new Selection.Range(row.getString("ref"), row.getInt("first_index"), row.getInt("last_index")),
-                        row.getLong("created_at"),
-                        row.getLong("withdrawn_at") > 0,
-                        row.getLong("tapped"))));
+        return unitOfWork.inTransaction(() -> tagRangeRepository.newestFirst(offset, rowsMax));
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
@@ -126,7 +105,7 @@ public class TaggingItems implements Decidable {
 
         return unitOfWork
                 .inTransaction(() -> tagRangeRepository.pageIds(query))
-                .load(ids -> ranges(SqlList.inOrder("id", ids)));
+                .load(ids -> unitOfWork.inTransaction(() -> tagRangeRepository.findAll(ids)));
     }
 
     /**
@@ -137,22 +116,9 @@ public class TaggingItems implements Decidable {
     public boolean withdraw(String id) {
         Caller.requireRecentFactor();
         return unitOfWork.inTransaction(() -> {
-            List<Sql> within = Sql.of(
-                            "SELECT ref, first_index, last_index FROM tag_range WHERE id = ?",
-                            AsciiColumn.searchValue(id))
-                    .list(
-                            session,
-                            row -> Sql.of(
-                                    "ref = ? AND first_index >= ? AND last_index <= ?",
-                                    row.getString("ref"),
-                                    row.getInt("first_index"),
-                                    row.getInt("last_index")));
-            within.forEach(range -> Sql.of(
-                            "UPDATE tag_range SET withdrawn_at = ? WHERE withdrawn_at = 0 AND ?",
-                            tagRangeRepository.changeTime(unitOfWork.now()),
-                            range)
-                    .execute(session));
-            return !within.isEmpty();
+            Optional<Selection.Range> items = tagRangeRepository.itemsOf(id);
+            items.ifPresent(range -> tagRangeRepository.withdrawWithin(range, unitOfWork.now()));
+            return items.isPresent();
         });
     }
 

@@ -7,8 +7,6 @@ import com.jitrace.app.goods.code.LabelAddresses;
 import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
 import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
@@ -16,7 +14,6 @@ import com.jitrace.app.organisation.job.SecretResult;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -108,10 +105,5 @@ class WritingTagFile implements JobHandler {
             cells.add(HexFormat.of().withUpperCase().formatHex(keys.key(number)));
         }
         return (String.join(",", cells) + "\r\n").getBytes(StandardCharsets.US_ASCII);
-    }
-
-    @Produces
-    static FeatureUse useOfTagRange() {
-        return new FeatureUse(Feature.TAGS, "SELECT 1 FROM tag_range");
     }
 }

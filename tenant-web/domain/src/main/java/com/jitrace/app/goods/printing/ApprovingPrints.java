@@ -6,13 +6,9 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.Decidable;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.job.Jobs;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -21,23 +17,20 @@ import java.util.Set;
 @ApplicationScoped
 class ApprovingPrints implements Decidable {
     private final Jobs jobs;
-    private final Clock clock;
     private final HiddenCodeRangeRepository hiddenCodeRangeRepository;
-    private final PrintOrderListRepository printOrderListRepository;
-    private final PrintOrderRepository.Factory printOrderRepositoryFactory;
+    private final PrintOrderRepository printOrderRepository;
+    private final PrintOrderQueries printOrderQueries;
 
     @Inject
     ApprovingPrints(
             Jobs jobs,
-            Clock clock,
             HiddenCodeRangeRepository hiddenCodeRangeRepository,
-            PrintOrderListRepository printOrderListRepository,
-            PrintOrderRepository.Factory printOrderRepositoryFactory) {
+            PrintOrderRepository printOrderRepository,
+            PrintOrderQueries printOrderQueries) {
         this.jobs = jobs;
-        this.clock = clock;
         this.hiddenCodeRangeRepository = hiddenCodeRangeRepository;
-        this.printOrderListRepository = printOrderListRepository;
-        this.printOrderRepositoryFactory = printOrderRepositoryFactory;
+        this.printOrderRepository = printOrderRepository;
+        this.printOrderQueries = printOrderQueries;
     }
 
     @Override
@@ -57,20 +50,20 @@ class ApprovingPrints implements Decidable {
 
     @Override
     public boolean isWithdrawn(ApprovalRequest request) {
-        return printOrderListRepository.hasOrderOfApproval(request.id());
+        return printOrderRepository.areAllWithdrawn(request.id());
     }
 
     @Override
     public Execution execute(SignedIn decider, ApprovalRequest request) {
-        PrintOrderRepository rows = printOrderRepositoryFactory.create(decider.organisation(), clock.millis());
-        PrintOrder order = rows.lock(request.content().text("order"));
+        PrintOrderEntity stored = printOrderRepository.lock(request.content().text("order"));
+        PrintOrder order = printOrderQueries.get(decider.organisation(), stored.getId());
         if (order.withdrawn()) {
             return new Hindered("print.decline-withdrawn", "");
         }
-        return start(rows, order);
+        return start(stored, order);
     }
 
-    Executed start(PrintOrderRepository rows, PrintOrder order) {
+    Executed start(PrintOrderEntity stored, PrintOrder order) {
         if (order.hasHiddenCodes()) {
             List<Pieces.Stretch> items = order.items().stretches();
             hiddenCodeRangeRepository.add(
@@ -79,12 +72,7 @@ class ApprovingPrints implements Decidable {
                     items.getLast().span().last());
         }
         String job = jobs.start(order.writing()).id();
-        rows.update(order.id(), "job_id = ?, download_open = 1", job);
+        stored.startWriting(job);
         return new Executed("job:" + job);
-    }
-
-    @Produces
-    static FeatureUse useOfPrintOrder() {
-        return new FeatureUse(Feature.PRINT_ORDERS, "SELECT 1 FROM print_order");
     }
 }

@@ -7,8 +7,9 @@ import com.jitrace.app.organisation.approval.Decidable;
 import com.jitrace.app.sync.readmodel.BatchQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.time.Clock;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -18,20 +19,20 @@ class ApprovingTogether implements Decidable {
     static final String KIND = "labels.print-together";
 
     private final ApprovingPrints single;
-    private final Clock clock;
-    private final PrintOrderRepository.Factory printOrderRepositoryFactory;
     private final BatchQueries batchQueries;
+    private final PrintOrderRepository printOrderRepository;
+    private final PrintOrderQueries printOrderQueries;
 
     @Inject
     ApprovingTogether(
             ApprovingPrints single,
-            Clock clock,
-            PrintOrderRepository.Factory printOrderRepositoryFactory,
-            BatchQueries batchQueries) {
+            BatchQueries batchQueries,
+            PrintOrderRepository printOrderRepository,
+            PrintOrderQueries printOrderQueries) {
         this.single = single;
-        this.clock = clock;
-        this.printOrderRepositoryFactory = printOrderRepositoryFactory;
         this.batchQueries = batchQueries;
+        this.printOrderRepository = printOrderRepository;
+        this.printOrderQueries = printOrderQueries;
     }
 
     @Override
@@ -56,10 +57,11 @@ class ApprovingTogether implements Decidable {
 
     @Override
     public Execution execute(SignedIn decider, ApprovalRequest request) {
-        PrintOrderRepository rows = printOrderRepositoryFactory.create(decider.organisation(), clock.millis());
-        List<PrintOrder> orders = rows.lockApproved(request.id()).stream()
-                .filter(order -> !order.withdrawn())
-                .toList();
+        Map<String, PrintOrderEntity> stored = printOrderRepository.lockOfApproval(request.id());
+        List<PrintOrder> orders =
+                printOrderQueries.findAll(decider.organisation(), List.copyOf(stored.keySet())).stream()
+                        .filter(order -> !order.withdrawn())
+                        .toList();
         if (orders.isEmpty()) {
             return new Hindered("print.decline-withdrawn", "");
         }
@@ -68,6 +70,9 @@ class ApprovingTogether implements Decidable {
                 return new Hindered("print.codes-waiting", order.product());
             }
         }
-        return orders.stream().map(order -> single.start(rows, order)).toList().getLast();
+        return orders.stream()
+                .map(order -> single.start(Objects.requireNonNull(stored.get(order.id())), order))
+                .toList()
+                .getLast();
     }
 }

@@ -27,13 +27,13 @@ class ContractReleaseRule implements MovementRule {
 
     private final FreshReads reads;
     private final CodeStates states;
-    private final PrintOrderListRepository printOrderListRepository;
+    private final PrintOrderQueries printOrderQueries;
 
     @Inject
-    ContractReleaseRule(FreshReads reads, CodeStates states, PrintOrderListRepository printOrderListRepository) {
+    ContractReleaseRule(FreshReads reads, CodeStates states, PrintOrderQueries printOrderQueries) {
         this.reads = reads;
         this.states = states;
-        this.printOrderListRepository = printOrderListRepository;
+        this.printOrderQueries = printOrderQueries;
     }
 
     @Override
@@ -61,7 +61,7 @@ class ContractReleaseRule implements MovementRule {
 
     private List<BlockedGoods> blocked(BrandShare share, Pieces scanned) {
         Pieces named = Pieces.ofItems(share.items());
-        Pieces unseen = printOrderListRepository
+        Pieces unseen = printOrderQueries
                 .downloadedItems(named.refs(), share.party().id())
                 .stream()
                 .reduce(named.without(scanned), Pieces::without);

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.code.CodeDownload;
+import com.jitrace.app.goods.code.CodeDownloadRepository;
 import com.jitrace.app.goods.printing.PrintOrder.PrintState;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -25,14 +26,14 @@ public class HandingOverPrints {
     private final PrintOrderBook book;
     private final Jobs jobs;
     private final SecurityLog log;
-    private final PrintingQueries printingQueries;
+    private final CodeDownloadRepository codeDownloadRepository;
 
     @Inject
-    HandingOverPrints(PrintOrderBook book, Jobs jobs, SecurityLog log, PrintingQueries printingQueries) {
+    HandingOverPrints(PrintOrderBook book, Jobs jobs, SecurityLog log, CodeDownloadRepository codeDownloadRepository) {
         this.book = book;
         this.jobs = jobs;
         this.log = log;
-        this.printingQueries = printingQueries;
+        this.codeDownloadRepository = codeDownloadRepository;
     }
 
     /** The download counts from its start, because the server cannot know how much of it arrived. */
@@ -40,24 +41,24 @@ public class HandingOverPrints {
     public PrintOutcome<Jobs.Readable> download(String id) {
         Caller.requireRecentFactor();
         SignedIn who = book.user();
-        return book.change(id, (rows, order) -> {
+        return book.change(id, (stored, order) -> {
             if (!order.isPrintedBy(who)) {
                 return PrintOutcome.refused("", "print.only-printer");
             }
             if (order.state() != PrintState.READY) {
                 return PrintOutcome.refused("", "print.no-download");
             }
-            rows.update(order.id(), "download_open = 0");
-            Optional<Jobs.Readable> file = file(rows, order);
+            stored.closeDownload();
+            Optional<Jobs.Readable> file = file(order);
             if (file.isEmpty()) {
                 return PrintOutcome.refused("", "print.no-download");
             }
-            rows.update(order.id(), "downloads = downloads + 1");
+            stored.countDownload();
             CodeDownload download = new CodeDownload(
-                    order.ref(), who, order.archive().job(), file.get().result(), rows.now());
-            printingQueries.insertDownload(book.isOwn(order), download, who);
+                    order.ref(), who, order.archive().job(), file.get().result(), book.now());
+            codeDownloadRepository.insert(book.isOwn(order) ? download : download.byPartner(who.organisationName()));
             log.recordInTransaction(who, SecurityEvent.Kind.EXPORT, download.fileName());
-            book.publish(rows, order, PrintState.DOWNLOADED);
+            book.publish(order, PrintState.DOWNLOADED);
             return PrintOutcome.done(file.get());
         });
     }
@@ -82,36 +83,36 @@ public class HandingOverPrints {
     @Allowed(Role.BRAND_ADMIN)
     public PrintOutcome<PrintOrder> reopen(String id) {
         Caller.requireRecentFactor();
-        return book.changeOwn(id, (rows, order) -> {
+        return book.changeOwn(id, (stored, order) -> {
             if (!order.canReopen()) {
                 return PrintOutcome.refused("", "print.no-reopening", PrintOrder.DOWNLOADS_MAX);
             }
-            rows.update(order.id(), "download_open = 1");
-            if (file(rows, order).isPresent()) {
-                return book.publish(rows, order, PrintState.READY);
+            stored.openDownload();
+            if (file(order).isPresent()) {
+                return book.publish(order, PrintState.READY);
             }
-            rows.update(order.id(), "job_id = ?", jobs.start(order.writing()).id());
-            PrintingQueries.flushOrders(rows);
-            return PrintOutcome.done(rows.get(order.id()));
+            stored.startWriting(jobs.start(order.writing()).id());
+
+            return PrintOutcome.done(book.current(order));
         });
     }
 
     /** Ends the printer's download and reports. It cancels no code. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public PrintOutcome<PrintOrder> withdraw(String id) {
-        return book.changeOwn(id, (rows, order) -> {
+        return book.changeOwn(id, (stored, order) -> {
             if (!order.canWithdraw()) {
                 return PrintOutcome.refused("", "print.ended");
             }
-            rows.update(order.id(), "withdrawn = 1");
+            stored.withdraw();
             // a printer knows nothing of an order that was never approved
             return order.state() == PrintState.WAITING
-                    ? PrintOutcome.done(rows.get(order.id()))
-                    : book.publish(rows, order, PrintState.WITHDRAWN);
+                    ? PrintOutcome.done(book.current(order))
+                    : book.publish(order, PrintState.WITHDRAWN);
         });
     }
 
-    private Optional<Jobs.Readable> file(PrintOrderRepository rows, PrintOrder order) {
+    private Optional<Jobs.Readable> file(PrintOrder order) {
         return jobs.secret(order.brand(), order.archive().job()).filter(one -> Files.exists(one.file()));
     }
 }

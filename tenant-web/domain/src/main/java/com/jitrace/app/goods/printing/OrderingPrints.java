@@ -21,6 +21,7 @@ import com.jitrace.app.text.Sentence;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,9 +36,9 @@ public class OrderingPrints {
     private final ProofingLabels proofing;
     private final CodeStates states;
     private final TwoPersons twoPersons;
-    private final PrintOrderRepository.Factory printOrderRepositoryFactory;
-    private final PrintingQueries printingQueries;
     private final BatchQueries batchQueries;
+    private final PrintOrderRepository printOrderRepository;
+    private final PrintOrderQueries printOrderQueries;
 
     @Inject
     OrderingPrints(
@@ -46,22 +47,22 @@ public class OrderingPrints {
             ProofingLabels proofing,
             CodeStates states,
             TwoPersons twoPersons,
-            PrintOrderRepository.Factory printOrderRepositoryFactory,
-            PrintingQueries printingQueries,
-            BatchQueries batchQueries) {
+            BatchQueries batchQueries,
+            PrintOrderRepository printOrderRepository,
+            PrintOrderQueries printOrderQueries) {
         this.unitOfWork = unitOfWork;
         this.designs = designs;
         this.proofing = proofing;
         this.states = states;
         this.twoPersons = twoPersons;
-        this.printOrderRepositoryFactory = printOrderRepositoryFactory;
-        this.printingQueries = printingQueries;
         this.batchQueries = batchQueries;
+        this.printOrderRepository = printOrderRepository;
+        this.printOrderQueries = printOrderQueries;
     }
 
     /** The partners to which an order can go. */
     public List<Partners.Addressee> printers() {
-        return unitOfWork.inTransaction(() -> printingQueries.printers(unitOfWork.now()));
+        return unitOfWork.inTransaction(printOrderQueries::printers);
     }
 
     /** @param party "" for the brand itself */
@@ -96,10 +97,11 @@ public class OrderingPrints {
 
     private PrintOutcome<Ordered> store(
             PrintRequest request, LabelDesign design, LabelProof.Printable proof, String printer) {
-        CertifiedBatch batch = batchQueries.findBatch(request.ref()).orElse(null);
-        if (batch == null) {
+        Optional<CertifiedBatch> found = batchQueries.findBatch(request.ref());
+        if (found.isEmpty()) {
             return PrintOutcome.refused("batch", "capture.unknown-batch");
         }
+        CertifiedBatch batch = found.get();
         int last = request.last().orElse(batch.count() - 1);
         if (request.first() < 0 || last < request.first() || last >= batch.count()) {
             return PrintOutcome.refused("first", "capture.range");
@@ -117,26 +119,26 @@ public class OrderingPrints {
             return PrintOutcome.refused(
                     "perFile", "print.per-file-bad", format.labelsPerFileMax, LabelArchive.FILES_MAX);
         }
-        PrintOrderRepository rows =
-                printOrderRepositoryFactory.create(unitOfWork.user().organisation(), unitOfWork.now());
+
         String id = unitOfWork.newId();
         CanonicalJson question = CanonicalJson.EMPTY
                 .with("count", items.count())
                 .with("format", format.name())
                 .with("order", id)
                 .with("printer", printer)
-                .with("repeated", orderedBefore(rows, batch.ref()).and(items).count())
+                .with("repeated", orderedBefore(batch.ref()).and(items).count())
                 .with("secret", design.has(LabelDesign.LabelPart.HIDDEN_CODE) ? 1 : 0);
         String approval = twoPersons
                 .ask(new Question(PrintOrder.KIND, batch.ref(), question))
                 .id();
-        rows.insert(id, request, design, items, proof.svg(), approval);
+        printOrderRepository.add(new PrintOrderEntity(
+                id, request, design, items, proof.svg(), approval, Instant.ofEpochMilli(unitOfWork.now())));
         return PrintOutcome.done(new Ordered(id, approval, proof.warnings()));
     }
 
     /** The approver is told of them: a card may repeat a label's code, but two labels with one code look like a copy. */
-    private static Pieces orderedBefore(PrintOrderRepository rows, String ref) {
-        return PrintOrderListRepository.notWithdrawn(rows, ref).stream()
+    private Pieces orderedBefore(String ref) {
+        return printOrderQueries.notWithdrawn(unitOfWork.user().organisation(), ref).stream()
                 .filter(order -> order.state() != PrintOrder.PrintState.DECLINED)
                 .map(PrintOrder::items)
                 .reduce(Pieces.NONE, Pieces::or);

@@ -18,6 +18,7 @@ import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ class OrderingTogether {
     private final DesigningLabels designs;
     private final OrderingPrints prints;
     private final TwoPersons twoPersons;
-    private final PrintOrderRepository.Factory printOrderRepositoryFactory;
+    private final PrintOrderRepository printOrderRepository;
 
     @Inject
     OrderingTogether(
@@ -64,14 +65,14 @@ class OrderingTogether {
             DesigningLabels designs,
             OrderingPrints prints,
             TwoPersons twoPersons,
-            PrintOrderRepository.Factory printOrderRepositoryFactory) {
+            PrintOrderRepository printOrderRepository) {
         this.unitOfWork = unitOfWork;
         this.batchRefs = batchRefs;
         this.reservation = reservation;
         this.designs = designs;
         this.prints = prints;
         this.twoPersons = twoPersons;
-        this.printOrderRepositoryFactory = printOrderRepositoryFactory;
+        this.printOrderRepository = printOrderRepository;
     }
 
     LabelChoice choose(String format, String design, String printer) throws UnreadableTable {
@@ -131,9 +132,8 @@ class OrderingTogether {
         String approval = twoPersons
                 .ask(new Question(ApprovingTogether.KIND, String.valueOf(byBatch.size()), question))
                 .id();
-        PrintOrderRepository rows =
-                printOrderRepositoryFactory.create(unitOfWork.user().organisation(), unitOfWork.now());
-        byBatch.forEach((ref, line) -> rows.insert(
+        Instant now = Instant.ofEpochMilli(unitOfWork.now());
+        byBatch.forEach((ref, line) -> printOrderRepository.add(new PrintOrderEntity(
                 unitOfWork.newId(),
                 new PrintRequest(
                         ref,
@@ -148,6 +148,7 @@ class OrderingTogether {
                 labels.design(),
                 Pieces.of(ref, 0, line.count() - 1),
                 line.preview(),
-                approval));
+                approval,
+                now)));
     }
 }

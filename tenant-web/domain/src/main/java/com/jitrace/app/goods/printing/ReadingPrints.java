@@ -5,8 +5,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,27 +30,30 @@ public class ReadingPrints {
     private final PrintOrderBook book;
     private final CodeStates states;
     private final Organisations organisations;
-    private final PrintOrderListRepository printOrderListRepository;
+    private final PrintOrderRepository printOrderRepository;
+    private final PrintOrderQueries printOrderQueries;
 
     @Inject
     ReadingPrints(
             PrintOrderBook book,
             CodeStates states,
             Organisations organisations,
-            PrintOrderListRepository printOrderListRepository) {
+            PrintOrderRepository printOrderRepository,
+            PrintOrderQueries printOrderQueries) {
         this.book = book;
         this.states = states;
         this.organisations = organisations;
-        this.printOrderListRepository = printOrderListRepository;
+        this.printOrderRepository = printOrderRepository;
+        this.printOrderQueries = printOrderQueries;
     }
 
     /** Newest first. */
     public List<PrintOrder> list(int offset) {
-        return book.list(Sql.of("TRUE"), offset, ROWS_MAX);
+        return book.list(new PrintOrderQueries.Filter.Containing(""), offset, ROWS_MAX);
     }
 
     public List<PrintOrder> ofBatch(String ref) {
-        return book.list(Sql.of("ref = ?", Sql.ascii(ref)), 0, ROWS_MAX);
+        return book.list(new PrintOrderQueries.Filter.OfBatch(ref), 0, ROWS_MAX);
     }
 
     public Optional<PrintOrder> find(String id) {
@@ -65,7 +68,8 @@ public class ReadingPrints {
     /** The brand's orders whose reports wait for an administrator. */
     @Allowed(Role.BRAND_ADMIN)
     public List<PrintOrder> toAccept() {
-        return book.at(book.user().organisation(), rows -> PrintOrderListRepository.reportsToAccept(rows));
+        OrganisationId brand = book.user().organisation();
+        return book.at(brand, () -> printOrderQueries.withReportsToAccept(brand));
     }
 
     public String brandName(PrintOrder order) {
@@ -74,14 +78,14 @@ public class ReadingPrints {
 
     /** A label with a sample code, as SVG. */
     public Optional<String> preview(String id) {
-        return book.find(id).map(order -> book.at(order.brand(), rows -> printOrderListRepository.preview(order.id())));
+        return book.find(id).map(order -> book.at(order.brand(), () -> printOrderRepository.preview(order.id())));
     }
 
     /** Empty without a report, and for the printer, who must not learn which codes are on the market. */
     public Optional<WasteBalance> balance(PrintOrder order) {
         return order.report()
                 .filter(report -> book.isOwn(order))
-                .map(report -> book.at(order.brand(), rows -> {
+                .map(report -> book.at(order.brand(), () -> {
                     Pieces cancelled = states.having(order.ref(), order.span(), ItemState.CANCELLED)
                             .and(report.wasted());
                     Pieces unused = states.having(order.ref(), order.span(), ItemState.ISSUED)

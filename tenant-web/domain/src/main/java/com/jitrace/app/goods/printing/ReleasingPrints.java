@@ -44,7 +44,7 @@ public class ReleasingPrints {
             if (first < 0 || end < first) {
                 return refused("capture.range");
             }
-            return book.at(order.brand(), rows -> states.untouched(order))
+            return book.at(order.brand(), () -> states.untouched(order))
                     .map(unused -> release(
                             order, unused.without(order.wasted()).and(Pieces.of(order.ref(), first, end)), where))
                     .orElseGet(() -> refused("print.busy"));

@@ -49,11 +49,11 @@ public class ReportingPrints {
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public PrintOutcome<PrintOrder> report(String id, int printed, List<String> lines) {
-        return book.change(id, (rows, order) -> report(rows, order, printed, lines));
+        return book.change(id, (stored, order) -> report(stored, order, printed, lines));
     }
 
     private PrintOutcome<PrintOrder> report(
-            PrintOrderRepository rows, PrintOrder order, int printed, List<String> lines) {
+            PrintOrderEntity stored, PrintOrder order, int printed, List<String> lines) {
         List<String> entries = WasteList.entries(lines);
         if (!takesReport(order)) {
             return PrintOutcome.refused("", "print.no-report");
@@ -61,7 +61,7 @@ public class ReportingPrints {
         if (entries.size() > WasteList.ENTRIES_MAX) {
             return PrintOutcome.refused("wasted", "print.too-many-entries", WasteList.ENTRIES_MAX);
         }
-        Function<Code, OptionalInt> codes = codesOf(rows, order);
+        Function<Code, OptionalInt> codes = codesOf(order);
         WasteList listed = WasteList.read(entries, order, codes);
         WasteList grouped = WasteList.read(
                 WasteList.entries(
@@ -76,15 +76,15 @@ public class ReportingPrints {
         if (!wasted.faults(order, printed).isEmpty()) {
             return new PrintOutcome.Refused<>(wasted.faults(order, printed));
         }
-        rows.update(order.id(), "wasted = ?, report_number = report_number + 1", ItemRanges.text(wasted.items()));
-        return book.publish(rows, order, PrintOrder.PrintState.REPORTED);
+        stored.report(wasted.items());
+        return book.publish(order, PrintOrder.PrintState.REPORTED);
     }
 
     boolean takesReport(PrintOrder order) {
         return order.takesReport() && (!order.withdrawn() || book.isOwn(order));
     }
 
-    Function<Code, OptionalInt> codesOf(PrintOrderRepository rows, PrintOrder order) {
+    Function<Code, OptionalInt> codesOf(PrintOrder order) {
         return codeLookup.indexes(order.brand(), order.ref());
     }
 
@@ -95,7 +95,7 @@ public class ReportingPrints {
      */
     @Allowed(Role.BRAND_ADMIN)
     public PrintOutcome<Recorded.Waiting> accept(String id, int reportNumber) {
-        return book.changeOwn(id, (rows, order) -> {
+        return book.changeOwn(id, (stored, order) -> {
             if (order.report().filter(report -> report.number() == reportNumber).isEmpty()) {
                 return PrintOutcome.refused("report", "print.report-changed");
             }
@@ -107,12 +107,12 @@ public class ReportingPrints {
             List<Long> submissions = new ArrayList<>();
             for (Selection.OfRanges portion : ItemRanges.portions(unused.get())) {
                 Cancel cancel = new Cancel(
-                        new Goods.Loose(portion.items()), Details.none().withAt(rows.now()));
+                        new Goods.Loose(portion.items()), Details.none().withAt(book.now()));
                 submissions.add(outbox.add(order.brand(), party, "cancel", book.user(), List.of(cancel)));
             }
             if (order.state() != PrintOrder.PrintState.CLOSED) {
-                rows.update(order.id(), "accepted = 1");
-                book.publish(rows, order, PrintOrder.PrintState.CLOSED);
+                stored.acceptReport();
+                book.publish(order, PrintOrder.PrintState.CLOSED);
             }
             return PrintOutcome.done(
                     new Recorded.Waiting(submissions, unused.get().count()));

@@ -100,7 +100,7 @@ public class WasteImporter implements Importer {
         PrintOrder order = book.find(check.options().text(ORDER))
                 .filter(reporting::takesReport)
                 .orElseThrow(() -> new UnreadableTable("print.no-report"));
-        Function<Code, OptionalInt> codes = book.at(order.brand(), rows -> reporting.codesOf(rows, order));
+        Function<Code, OptionalInt> codes = book.at(order.brand(), () -> reporting.codesOf(order));
         int printed = WrittenNumber.count(check.options().text(PRINTED)).orElse(0);
         List<String> ranges = ranges(wasted(check, order, codes));
         if (ranges.size() > WasteList.ENTRIES_MAX) {

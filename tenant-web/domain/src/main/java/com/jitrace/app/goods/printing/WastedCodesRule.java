@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class WastedCodesRule implements MovementRule {
     private final Databases databases;
-    private final PrintOrderListRepository printOrderListRepository;
+    private final PrintOrderQueries printOrderQueries;
 
     @Inject
-    WastedCodesRule(Databases databases, PrintOrderListRepository printOrderListRepository) {
+    WastedCodesRule(Databases databases, PrintOrderQueries printOrderQueries) {
         this.databases = databases;
-        this.printOrderListRepository = printOrderListRepository;
+        this.printOrderQueries = printOrderQueries;
     }
 
     @Override
@@ -42,7 +42,7 @@ class WastedCodesRule implements MovementRule {
 
     private List<Refusal> wasted(OrganisationId brand, Pieces released) {
 
-        return databases.readOnly(brand, () -> printOrderListRepository.unacceptedWaste(released)).stream()
+        return databases.readOnly(brand, () -> printOrderQueries.unacceptedWaste(released.refs())).stream()
                 .flatMap(wasted -> wasted.and(released).stretches().stream().limit(1))
                 .map(first -> new Refusal(first.ref() + "/" + first.span().first(), "print.wasted-not-released"))
                 .toList();

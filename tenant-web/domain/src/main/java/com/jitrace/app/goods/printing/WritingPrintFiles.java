@@ -29,12 +29,21 @@ class WritingPrintFiles implements JobHandler {
     private final PrintOrderBook book;
     private final ProofingLabels proofing;
     private final RevealingCodes revealing;
+    private final PrintOrderRepository printOrderRepository;
+    private final PrintOrderQueries printOrderQueries;
 
     @Inject
-    WritingPrintFiles(PrintOrderBook book, ProofingLabels proofing, RevealingCodes revealing) {
+    WritingPrintFiles(
+            PrintOrderBook book,
+            ProofingLabels proofing,
+            RevealingCodes revealing,
+            PrintOrderRepository printOrderRepository,
+            PrintOrderQueries printOrderQueries) {
         this.book = book;
         this.proofing = proofing;
         this.revealing = revealing;
+        this.printOrderRepository = printOrderRepository;
+        this.printOrderQueries = printOrderQueries;
     }
 
     @Override
@@ -44,8 +53,9 @@ class WritingPrintFiles implements JobHandler {
 
     @Override
     public JobResult run(JobRun run) throws IOException {
-        PrintOrder order =
-                book.at(run.organisation(), rows -> rows.get(run.parameters().text("order")));
+        PrintOrder order = book.at(
+                run.organisation(),
+                () -> printOrderQueries.get(run.organisation(), run.parameters().text("order")));
         return switch (proofing.ofBatch(order.design(), order.ref(), order.lot())) {
             case LabelProof.Printable proof -> write(run, order, proof);
             case LabelProof.Unprintable not -> {
@@ -86,11 +96,11 @@ class WritingPrintFiles implements JobHandler {
                         + (order.span().last() + 1) + ".zip",
                 "application/zip",
                 indexes.length);
-        book.at(order.brand(), rows -> {
+        book.at(order.brand(), () -> {
             run.passPointOfNoReturn();
-            rows.update(order.id(), "sha256 = ?, preview = ?", file.sha256(), proof.svg());
-            if (rows.get(order.id()).state() == PrintOrder.PrintState.WRITING) {
-                book.publish(rows, order, PrintOrder.PrintState.READY);
+            printOrderRepository.lock(order.id()).finishWriting(file.sha256(), proof.svg());
+            if (book.current(order).state() == PrintOrder.PrintState.WRITING) {
+                book.publish(order, PrintOrder.PrintState.READY);
             }
             return true;
         });

@@ -26,9 +26,6 @@ public class AuthorisationChoice {
     private static final List<Reason> MISFITS =
             List.of(Reason.AUTH_REVOKED, Reason.AUTH_TIME, Reason.AUTH_ACT, Reason.AUTH_PRODUCT, Reason.AUTH_REGION);
 
-    private static final QueryCache.Query<List<CertifiedAuthorisation>> ALL =
-            new QueryCache.Query<>(all -> 1_000 * all.size(), "rm_authorisation");
-
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
     private final Clock clock;
@@ -44,7 +41,7 @@ public class AuthorisationChoice {
     Optional<CertifiedAuthorisation> best(Act act, Optional<PlaceInput> where, BrandShare share) {
         RequiredScope scope = new RequiredScope(act, share.products(), where, clock.millis());
         String party = share.party().id();
-        return cache.ifPresent(ALL, List.of())
+        return cache.ifPresent(ReadModelQueries.AUTHORISATIONS, List.of())
                 .flatMap(all -> authorisation(all, party, scope))
                 .filter(cached -> fit(cached, scope) == MISFITS.size())
                 .or(() -> authorisation(readModelQueries.authorisations(), party, scope));
@@ -57,7 +54,10 @@ public class AuthorisationChoice {
 
     Optional<Refusal> refusal(Act act, Optional<PlaceInput> where, Party partner, Set<String> products) {
         return refusal(
-                cache.get(ALL, List.of(), () -> List.copyOf(readModelQueries.authorisations())),
+                cache.get(
+                        ReadModelQueries.AUTHORISATIONS,
+                        List.of(),
+                        () -> List.copyOf(readModelQueries.authorisations())),
                 partner.id(),
                 new RequiredScope(act, products, where, clock.millis()));
     }

@@ -3,8 +3,6 @@ package com.jitrace.app.goods.supplied;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.ItemName;
 import com.jitrace.chain.entry.Ranges;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -16,13 +14,6 @@ import java.util.stream.IntStream;
  * @param takenBack the stand-ins whose pairs have ended
  */
 public record Pairing(String ref, Ranges items, String standInRef, BitSet takenBack) {
-    public static Pairing read(ResultSet row) throws SQLException {
-        return new Pairing(
-                row.getString("ref"),
-                Ranges.parse(row.getString("items")),
-                row.getString("stand_in_ref"),
-                BitSet.valueOf(row.getBytes("taken_back")));
-    }
 
     /** The index of each stand-in's original. */
     public int[] originals() {

@@ -118,6 +118,6 @@ public class SupplyLinkQueries {
     }
 
     private List<Pairing> where(Sql condition) {
-        return Sql.of("SELECT * FROM supply_link WHERE ?", condition).list(session, Pairing::read);
+        return Sql.of("SELECT * FROM supply_link WHERE ?", condition).list(session, SupplyLinkRepository::pairing);
     }
 }

@@ -3,8 +3,12 @@ package com.jitrace.app.goods.supplied;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,8 +48,7 @@ public class SupplyLinkRepository {
         return Sql.of("SELECT * FROM supply_link WHERE ref = ? AND voided_at > 0", items.batch())
                 .list(
                         session,
-                        row -> Map.entry(
-                                row.getString("party"), Pairing.read(row).supplied()))
+                        row -> Map.entry(row.getString("party"), pairing(row).supplied()))
                 .stream()
                 .filter(link -> items.ranges().ranges().stream()
                         .anyMatch(range -> !link.getValue()
@@ -58,6 +61,15 @@ public class SupplyLinkRepository {
     /** Empty if it was voided. */
     public Optional<Pairing> standing(String standInRef) {
         return Sql.of("SELECT * FROM supply_link WHERE stand_in_ref = ? AND voided_at = 0", standInRef)
-                .first(session, Pairing::read);
+                .first(session, SupplyLinkRepository::pairing);
+    }
+
+    /** Reads a row that has the columns of {@code supply_link}. */
+    public static Pairing pairing(ResultSet row) throws SQLException {
+        return new Pairing(
+                row.getString("ref"),
+                Ranges.parse(row.getString("items")),
+                row.getString("stand_in_ref"),
+                BitSet.valueOf(row.getBytes("taken_back")));
     }
 }

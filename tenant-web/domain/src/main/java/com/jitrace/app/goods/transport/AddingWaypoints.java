@@ -3,7 +3,6 @@ package com.jitrace.app.goods.transport;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ListOutcome;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -54,16 +53,12 @@ public class AddingWaypoints {
     /** Adds them to each transport that carries the load. If there is none, the load's shipments become one. */
     public List<AddedWaypoints> addToLoad(
             NamedLoad load, List<ReportedPosition> positions, Waypoint.WaypointSource source) {
-        Sql carrying = Sql.of(
-                "ends_at >= ? AND (tracking_number IN (?) OR ?)",
-                positions.stream().mapToLong(ReportedPosition::at).reduce(unitOfWork.now(), Math::min),
-                load.trackingNumbers(),
-                TransportRepository.carrying(load.items(), load.units()));
-        List<VisibleTransport> found = visibleTransportQueries.where(carrying, TRANSPORTS_OF_A_LOAD_MAX);
+        long firstAt = positions.stream().mapToLong(ReportedPosition::at).reduce(unitOfWork.now(), Math::min);
+        List<VisibleTransport> found = visibleTransportQueries.carrying(load, firstAt, TRANSPORTS_OF_A_LOAD_MAX);
         if (found.isEmpty()
                 && !(load.items().isEmpty() && load.units().isEmpty())
                 && arranging.open(load::isIn, Forwarding.UNKNOWN) instanceof ListOutcome.Stored) {
-            found = visibleTransportQueries.where(carrying, TRANSPORTS_OF_A_LOAD_MAX);
+            found = visibleTransportQueries.carrying(load, firstAt, TRANSPORTS_OF_A_LOAD_MAX);
         }
         return found.stream()
                 .flatMap(one -> write(one, positions, source).stream())

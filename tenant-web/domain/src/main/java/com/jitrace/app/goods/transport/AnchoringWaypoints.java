@@ -2,7 +2,6 @@ package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.chainstatus.ChainRules;
@@ -15,8 +14,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import org.hibernate.Session;
 
 /** Commits a brand's new waypoints to the chain. Many transports share one note at fixed times, so the chain does not show when a lorry moves. */
 @ApplicationScoped
@@ -32,7 +29,6 @@ class AnchoringWaypoints implements Chore {
     private final ChainRules rules;
     private final Outbox outbox;
     private final ChainGateway chain;
-    private final Session session;
     private final TransportLegRepository transportLegRepository;
     private final TransportRepository transportRepository;
     private final OutboxRepository outboxRepository;
@@ -44,7 +40,6 @@ class AnchoringWaypoints implements Chore {
             ChainRules rules,
             Outbox outbox,
             ChainGateway chain,
-            Session session,
             TransportLegRepository transportLegRepository,
             TransportRepository transportRepository,
             OutboxRepository outboxRepository) {
@@ -53,7 +48,6 @@ class AnchoringWaypoints implements Chore {
         this.rules = rules;
         this.outbox = outbox;
         this.chain = chain;
-        this.session = session;
         this.transportLegRepository = transportLegRepository;
         this.transportRepository = transportRepository;
         this.outboxRepository = outboxRepository;
@@ -84,25 +78,25 @@ class AnchoringWaypoints implements Chore {
         String party = organisations.brandParty(brand);
         unitOfWork.inDatabaseOf(brand, () -> {
             for (TransportLegRepository.OpenNote note : transportLegRepository.lockDueNotes(now, NOTES_PER_RUN_MAX)) {
-                advance(brand, party, note)
-                        .ifPresent(change -> Sql.of("UPDATE transport_note SET ? WHERE hash = ?", change, note.hash())
-                                .execute(session));
+                advance(brand, party, note);
             }
             return true;
         });
     }
 
-    /** The change of its row; empty while the chain has not decided. */
-    private Optional<Sql> advance(OrganisationId brand, String party, TransportLegRepository.OpenNote note) {
+    /** Changes nothing while the chain has not decided. */
+    private void advance(OrganisationId brand, String party, TransportLegRepository.OpenNote note) {
         if (note.outboxId() == 0) {
-            return Optional.of(Sql.of("outbox_id = ?", outbox.addAgain(brand, party, new Note(note.hash()))));
+            transportLegRepository.markSent(note, outbox.addAgain(brand, party, new Note(note.hash())));
         } else if (outboxRepository.refused(note.outboxId()).isPresent()) {
-            return Optional.of(Sql.of("outbox_id = 0, due_at = ?", unitOfWork.now() + AFTER_REFUSAL.toMillis()));
+            transportLegRepository.sendAgainAt(note, unitOfWork.now() + AFTER_REFUSAL.toMillis());
+        } else {
+            outbox.certified(note.outboxId()).ifPresent(sent -> {
+                if (chain.outcome(sent.batchId()) instanceof Outcome.Final batch) {
+                    // entries follow their batch's own leaf
+                    transportLegRepository.markCertified(note, batch.firstIndex() + 1 + sent.firstEntry());
+                }
+            });
         }
-        // entries follow their batch's own leaf
-        return outbox.certified(note.outboxId())
-                .flatMap(sent -> chain.outcome(sent.batchId()) instanceof Outcome.Final batch
-                        ? Optional.of(Sql.of("leaf_index = ?", batch.firstIndex() + 1 + sent.firstEntry()))
-                        : Optional.empty());
     }
 }

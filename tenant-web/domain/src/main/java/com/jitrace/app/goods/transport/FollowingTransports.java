@@ -100,12 +100,8 @@ class FollowingTransports implements Subscriber {
                 .map(receipt -> distanceKm(transport, receipt))
                 .orElse(0);
         progress.firstReceipt()
-                .ifPresent(receipt -> transportRepository.set(
-                        transport.id(),
-                        "received_at = ?, received_in = ?, receipt_km = ?",
-                        receipt.happenedAt(),
-                        receipt.region(),
-                        receiptKm));
+                .ifPresent(receipt -> transportRepository.markReceived(
+                        transport.id(), receipt.happenedAt(), receipt.region(), receiptKm));
         if (!progress.anyOnTheWay() || (progress.firstReceipt().isPresent() && receiptKm == 0)) {
             transportRepository.end(transport.id(), clock.millis());
         }

@@ -39,12 +39,9 @@ public class ProvingWays {
 
     /** Empty when there are too many. Call it outside transactions. */
     public Optional<WayProof> of(Pieces items) {
-        List<VisibleTransport> found =
-                visibleTransportQueries
-                        .where(TransportRepository.carrying(items, List.of()), Integer.MAX_VALUE)
-                        .stream()
-                        .filter(one -> !one.asForwarder())
-                        .toList();
+        List<VisibleTransport> found = visibleTransportQueries.carrying(items, Integer.MAX_VALUE).stream()
+                .filter(one -> !one.asForwarder())
+                .toList();
         if (found.stream().mapToLong(one -> one.transport().points()).sum() > POINTS_MAX) {
             return Optional.empty();
         }

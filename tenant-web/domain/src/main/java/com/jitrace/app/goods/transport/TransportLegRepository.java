@@ -171,4 +171,19 @@ class TransportLegRepository {
                         notesPerRunMax)
                 .list(session, OpenNote.class);
     }
+
+    void markSent(OpenNote note, long outboxId) {
+        Sql.of("UPDATE transport_note SET outbox_id = ? WHERE hash = ?", outboxId, note.hash())
+                .execute(session);
+    }
+
+    void sendAgainAt(OpenNote note, long dueAt) {
+        Sql.of("UPDATE transport_note SET outbox_id = 0, due_at = ? WHERE hash = ?", dueAt, note.hash())
+                .execute(session);
+    }
+
+    void markCertified(OpenNote note, long leafIndex) {
+        Sql.of("UPDATE transport_note SET leaf_index = ? WHERE hash = ?", leafIndex, note.hash())
+                .execute(session);
+    }
 }

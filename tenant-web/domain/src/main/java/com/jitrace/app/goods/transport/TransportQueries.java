@@ -70,7 +70,7 @@ public class TransportQueries {
 
     /** Those that have carried any of these items, newest first. */
     public List<Transport> of(Pieces items) {
-        return visibleTransportQueries.where(TransportRepository.carrying(items, List.of()), ROWS_MAX).stream()
+        return visibleTransportQueries.carrying(items, ROWS_MAX).stream()
                 .filter(one -> !one.asForwarder())
                 .map(VisibleTransport::transport)
                 .toList();

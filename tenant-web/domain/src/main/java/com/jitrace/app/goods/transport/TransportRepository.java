@@ -3,6 +3,8 @@ package com.jitrace.app.goods.transport;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
@@ -10,6 +12,7 @@ import com.jitrace.app.sync.projection.EntryCertified;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.Produces;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -139,6 +142,11 @@ public class TransportRepository {
                 by.byAir());
     }
 
+    /** @param receiptKm between the last waypoint and the region of the receipt */
+    void markReceived(String id, long receivedAt, String region, int receiptKm) {
+        set(id, "received_at = ?, received_in = ?, receipt_km = ?", receivedAt, region, receiptKm);
+    }
+
     /** Its last points are committed at once. */
     void end(String id, long now) {
         set(id, "ends_at = LEAST(ends_at, ?), seal_due = LEAST(seal_due, ?)", now, now);
@@ -205,5 +213,10 @@ public class TransportRepository {
         return StockQueries.runsOnTheWay(
                         rows.stream().map(Shipped::ref).distinct().toList())
                 .list(session, Moving.class);
+    }
+
+    @Produces
+    static FeatureUse useOfTransport() {
+        return new FeatureUse(Feature.TRANSPORTS, "SELECT 1 FROM transport");
     }
 }

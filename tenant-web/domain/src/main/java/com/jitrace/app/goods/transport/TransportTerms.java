@@ -1,7 +1,5 @@
 package com.jitrace.app.goods.transport;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.upkeep.ControlTerm;
 import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -37,10 +35,5 @@ class TransportTerms {
     @Produces
     ControlTerm brands() {
         return new ControlTerm(new Term("transport_brand", List.of("id"), "changed_at", "TRUE", KEPT));
-    }
-
-    @Produces
-    static FeatureUse useOfTransport() {
-        return new FeatureUse(Feature.TRANSPORTS, "SELECT 1 FROM transport");
     }
 }

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.transport;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
@@ -59,6 +60,22 @@ public class VisibleTransportQueries {
         return brandOf(id)
                 .flatMap(brand ->
                         in(brand, ownParties(), Sql.of("id = ?", id), 1).findFirst());
+    }
+
+    /** The newest ones that have any of these items. */
+    List<VisibleTransport> carrying(Pieces items, int rowsMax) {
+        return where(TransportRepository.carrying(items, List.of()), rowsMax);
+    }
+
+    /** The newest ones that carry the load and had not ended by this time. */
+    List<VisibleTransport> carrying(AddingWaypoints.NamedLoad load, long time, int rowsMax) {
+        return where(
+                Sql.of(
+                        "ends_at >= ? AND (tracking_number IN (?) OR ?)",
+                        time,
+                        load.trackingNumbers(),
+                        TransportRepository.carrying(load.items(), load.units())),
+                rowsMax);
     }
 
     /** The newest ones that meet the condition, of all brands. */

@@ -10,6 +10,7 @@ import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.sync.readmodel.UnitStockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -191,5 +192,23 @@ public class UnitLabelRepository {
                         .setParameter("sscc", sscc.value())
                         .getSingleResult()
                 == 0;
+    }
+
+    /** The ids of the units directly inside these, in the order of their numbers. */
+    public List<String> unitsInside(List<String> outerIds) {
+        return Sql.of(
+                        "SELECT u.id FROM (?) u LEFT JOIN unit_label l ON l.unit_id = u.id ORDER BY l.sscc, u.id",
+                        UnitStockQueries.directlyInside(outerIds))
+                .texts(session);
+    }
+
+    /** The ids of the units that have a number and items of the batch, in the order of their numbers; none for another brand's batch. */
+    public List<String> labelledUnitsOfOwnBatch(String ref) {
+        return Sql.of(
+                        "SELECT u.id FROM (?) u JOIN unit_label l ON l.unit_id = u.id WHERE l.sscc IS NOT NULL AND EXISTS (SELECT 1 FROM code_batch WHERE ref = ?)"
+                                + " ORDER BY l.sscc, u.id",
+                        UnitStockQueries.withItemsOf(Sql.ascii(ref)),
+                        Sql.ascii(ref))
+                .texts(session);
     }
 }

@@ -7,7 +7,6 @@ import com.jitrace.app.consumer.scananalysis.ScanAnalysisQueries;
 import com.jitrace.app.goods.arrival.ArrivalQueries;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
 import com.jitrace.app.sync.readmodel.MovedItems;
 import com.jitrace.app.sync.readmodel.StockQueries;
@@ -19,9 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.hibernate.Session;
 
 /** Reads the figures of a month and of the month before, in the caller's transaction on the brand's database. */
 final class MonthQueries {
@@ -53,7 +50,7 @@ final class MonthQueries {
             AlertRepository alertRepository,
             ScanAnalysisQueries scanAnalysisQueries,
             ArrivalQueries.Factory arrivalQueriesFactory,
-            Factory monthQueriesFactory,
+            StockQueries stockQueries,
             MonthUnsealingQueries.Factory monthUnsealingQueriesFactory,
             ItemHistoryQueries itemHistoryQueries,
             YearMonth month,
@@ -68,7 +65,7 @@ final class MonthQueries {
                 .mapToObj(offset -> start(month.plusMonths(offset), zone))
                 .toList();
         moved = itemHistoryQueries.movedBetween(bounds);
-        productsOfBatches = monthQueriesFactory.pairs(StockQueries.productsOfBatches());
+        productsOfBatches = stockQueries.productsByBatch();
         destinations = arrivalQueriesFactory.destinations();
     }
 
@@ -142,7 +139,7 @@ final class MonthQueries {
         private final ArrivalQueries.Factory arrivalQueriesFactory;
         private final MonthUnsealingQueries.Factory monthUnsealingQueriesFactory;
         private final ItemHistoryQueries itemHistoryQueries;
-        private final Session session;
+        private final StockQueries stockQueries;
 
         @Inject
         Factory(
@@ -151,13 +148,13 @@ final class MonthQueries {
                 ArrivalQueries.Factory arrivalQueriesFactory,
                 MonthUnsealingQueries.Factory monthUnsealingQueriesFactory,
                 ItemHistoryQueries itemHistoryQueries,
-                Session session) {
+                StockQueries stockQueries) {
             this.alertRepository = alertRepository;
             this.scanAnalysisQueries = scanAnalysisQueries;
             this.arrivalQueriesFactory = arrivalQueriesFactory;
             this.monthUnsealingQueriesFactory = monthUnsealingQueriesFactory;
             this.itemHistoryQueries = itemHistoryQueries;
-            this.session = session;
+            this.stockQueries = stockQueries;
         }
 
         MonthQueries create(YearMonth month, ZoneId zone) {
@@ -165,16 +162,11 @@ final class MonthQueries {
                     alertRepository,
                     scanAnalysisQueries,
                     arrivalQueriesFactory,
-                    this,
+                    stockQueries,
                     monthUnsealingQueriesFactory,
                     itemHistoryQueries,
                     month,
                     zone);
-        }
-
-        Map<String, String> pairs(Sql query) {
-            return query.list(session, row -> Map.entry(row.getString(1), row.getString(2))).stream()
-                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         }
     }
 }

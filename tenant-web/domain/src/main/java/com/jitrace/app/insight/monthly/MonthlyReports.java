@@ -4,6 +4,7 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertCounts;
 import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
@@ -47,8 +48,8 @@ class MonthlyReports {
     private final Clock clock;
     private final MonthChannelQueries.Factory monthChannelQueriesFactory;
     private final MonthQueries.Factory monthQueriesFactory;
-    private final MonthlyReportQueries monthlyReportQueries;
     private final SiteQueries siteQueries;
+    private final ProductRepository productRepository;
 
     @Inject
     MonthlyReports(
@@ -60,8 +61,8 @@ class MonthlyReports {
             Clock clock,
             MonthChannelQueries.Factory monthChannelQueriesFactory,
             MonthQueries.Factory monthQueriesFactory,
-            MonthlyReportQueries monthlyReportQueries,
-            SiteQueries siteQueries) {
+            SiteQueries siteQueries,
+            ProductRepository productRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.partners = partners;
@@ -70,8 +71,8 @@ class MonthlyReports {
         this.clock = clock;
         this.monthChannelQueriesFactory = monthChannelQueriesFactory;
         this.monthQueriesFactory = monthQueriesFactory;
-        this.monthlyReportQueries = monthlyReportQueries;
         this.siteQueries = siteQueries;
+        this.productRepository = productRepository;
     }
 
     YearMonth thisMonth(OrganisationId brand) {
@@ -109,12 +110,7 @@ class MonthlyReports {
                     complete,
                     new Line<>(name, now.total(), before.total()),
                     lines(countries, now.markets(), before.markets(), Scans.NONE, BY_CHECKS),
-                    lines(
-                            monthlyReportQueries.productNames(),
-                            now.products(),
-                            before.products(),
-                            Scans.NONE,
-                            BY_CHECKS),
+                    lines(productRepository.namesById(), now.products(), before.products(), Scans.NONE, BY_CHECKS),
                     lines(partnerNames, now.partners(), before.partners(), PartnerTrade.NONE, BY_CASES),
                     cases(now.alerts(), before.alerts(), text),
                     channels(

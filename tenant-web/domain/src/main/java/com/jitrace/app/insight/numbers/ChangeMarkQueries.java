@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.link.SupplyShipmentRepository;
+import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
@@ -25,10 +26,7 @@ public class ChangeMarkQueries {
     /** Every part is found by an index or in a small table, because each open page asks every second. */
     private static final String OWN = """
             SELECT CONCAT_WS('/',
-              (SELECT MAX(leaf_index) FROM rm_event),
-              (SELECT MAX(GREATEST(leaf_index, lifted_leaf)) FROM rm_recall),
               ?,
-              (SELECT SUM(granted) FROM rm_licence),
               (SELECT MAX(created_at) FROM partner),
               (SELECT MAX(id) FROM outbox),
               (SELECT COUNT(*) FROM outbox WHERE state IN ('WAITING', 'SUBMITTED')),
@@ -70,6 +68,7 @@ public class ChangeMarkQueries {
     private final Instance<FollowedTable> tables;
     private final VisibleTransportQueries visibleTransportQueries;
     private final Session session;
+    private final MovementStepQueries movementStepQueries;
 
     @Inject
     ChangeMarkQueries(
@@ -78,13 +77,15 @@ public class ChangeMarkQueries {
             Clock clock,
             Instance<FollowedTable> tables,
             VisibleTransportQueries visibleTransportQueries,
-            Session session) {
+            Session session,
+            MovementStepQueries movementStepQueries) {
         this.tables = tables;
         this.visibleTransportQueries = visibleTransportQueries;
         this.databases = databases;
         this.user = user;
         this.clock = clock;
         this.session = session;
+        this.movementStepQueries = movementStepQueries;
     }
 
     /** A text that differs after a change that pages show. Blocks without anything for this organisation leave it as it is. */
@@ -95,7 +96,7 @@ public class ChangeMarkQueries {
                         who.organisation(),
                         () -> Sql.of(
                                         OWN,
-                                        ReadModelQueries.rightsHeight(),
+                                        ReadModelQueries.changeMarks(),
                                         Duration.ofMillis(clock.millis()).toDays(),
                                         SupplyShipmentRepository.OPEN_COUNT,
                                         Sql.joined(
@@ -129,28 +130,18 @@ public class ChangeMarkQueries {
     /** The newest movements, newest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     public List<Happening> newest() {
-        return databases.inTransaction(user.required().organisation(), () -> {
-            List<Long> leaves = Sql.of(
-                            "SELECT leaf_index FROM rm_event WHERE part = 0 AND (from_party = '' OR to_party <> author) ORDER BY leaf_index DESC LIMIT ?",
-                            NEWEST_MAX)
-                    .list(session, row -> row.getLong("leaf_index"));
-            return Sql.of(
-                            "SELECT block_time, act, author, to_party, ref, region, SUM(last_index - first_index + 1) AS items, leaf_index FROM rm_event"
-                                    + " WHERE leaf_index IN (?) GROUP BY leaf_index, block_time, act, author, to_party, ref, region"
-                                    + " ORDER BY leaf_index DESC, ref LIMIT ?",
-                            leaves,
-                            NEWEST_MAX)
-                    .list(
-                            session,
-                            row -> new Happening(
-                                    row.getLong("block_time"),
-                                    row.getString("act"),
-                                    row.getString("author"),
-                                    row.getString("to_party"),
-                                    row.getString("ref"),
-                                    row.getString("region"),
-                                    row.getLong("items"),
-                                    row.getLong("leaf_index")));
-        });
+        return databases
+                .inTransaction(user.required().organisation(), () -> movementStepQueries.newest(NEWEST_MAX))
+                .stream()
+                .map(moved -> new Happening(
+                        moved.blockTime(),
+                        moved.act(),
+                        moved.author(),
+                        moved.toParty(),
+                        moved.ref(),
+                        moved.region(),
+                        moved.items(),
+                        moved.leafIndex()))
+                .toList();
     }
 }

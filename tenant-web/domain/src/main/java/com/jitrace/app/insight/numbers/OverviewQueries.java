@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -35,9 +36,9 @@ public class OverviewQueries {
 
     /** Paging, sorting and searching a table of sums would otherwise read all goods again. */
     private static final QueryCache.Query<Map<String, Figures>> GOODS =
-            sumsOver("rm_holding", ArrivalQueries.CONFIRMATIONS);
+            sumsOver(GoodsSumQueries.HOLDINGS_TABLE, ArrivalQueries.CONFIRMATIONS);
 
-    private static final QueryCache.Query<Map<String, Figures>> SALES = sumsOver("rm_sale");
+    private static final QueryCache.Query<Map<String, Figures>> SALES = sumsOver(GoodsSumQueries.SALES_TABLE);
     private static final QueryCache.Query<Map<String, Figures>> CHECKS = sumsOver("check_day");
 
     private record Sums(QueryCache.Query<Map<String, Figures>> kind, Sql query) {}
@@ -152,16 +153,16 @@ public class OverviewQueries {
 
     private Sums goods(Function<ArrivalQueries, Sql> key, Cut cut) {
         ArrivalQueries arrivals = databases.readOnly(
-                user.required().organisation(), arrivalQueriesFactory.create("rm_holding", clock.millis())::prepared);
+                user.required().organisation(), arrivalQueriesFactory.create("h", clock.millis())::prepared);
         return new Sums(
                 GOODS,
                 Sql.of(
-                        "SELECT name, SUM(IF(way, 0, items)), SUM(IF(way, items, 0)), SUM(IF(late, items, 0)), 0, 0 FROM"
-                                + " (SELECT ? AS name, ? AS way, ? AS late, items FROM rm_holding WHERE status = 'released' AND ? AND ? AND ?) g GROUP BY name",
+                        "SELECT name, SUM(IF(way, 0, items)) AS stock, SUM(IF(way, items, 0)) AS on_the_way, SUM(IF(late, items, 0)) AS overdue, 0 AS sold, 0 AS checks FROM"
+                                + " (SELECT ? AS name, ? AS way, ? AS late, items FROM ? WHERE status = 'released' AND ? AND ?) g GROUP BY name",
                         key.apply(arrivals),
                         arrivals.isOnTheWay(),
                         arrivals.isLate(),
-                        goodsNameQueries.followed(),
+                        goodsNameQueries.followedGoods(),
                         goodsNameQueries.batches("", cut.product()),
                         cut.place().isEmpty()
                                 ? GoodsListQueries.at("")
@@ -172,10 +173,11 @@ public class OverviewQueries {
         return new Sums(
                 SALES,
                 Sql.of(
-                        "SELECT " + key + " AS name, 0, 0, 0, SUM(items), 0 FROM rm_sale"
-                                + " WHERE ? AND (product_id <> '' OR custodian IN (?)) AND ? GROUP BY name",
+                        "SELECT " + key
+                                + " AS name, 0 AS stock, 0 AS on_the_way, 0 AS overdue, SUM(items) AS sold, 0 AS checks"
+                                + " FROM (?) s WHERE ? AND ? GROUP BY name",
+                        GoodsSumQueries.salesFollowedBy(goodsNameQueries.ownParties()),
                         within(cut),
-                        goodsNameQueries.ownParties(),
                         goodsNameQueries.batches("", cut.product())));
     }
 
@@ -183,7 +185,8 @@ public class OverviewQueries {
         return new Sums(
                 CHECKS,
                 Sql.of(
-                        "SELECT " + key + " AS name, 0 AS stock, 0 AS way, 0 AS late, 0 AS sold, SUM(checks) AS checks"
+                        "SELECT " + key
+                                + " AS name, 0 AS stock, 0 AS on_the_way, 0 AS overdue, 0 AS sold, SUM(checks) AS checks"
                                 + " FROM check_day WHERE ? GROUP BY name",
                         within(cut).andIf(!cut.product().isEmpty(), "product_id = ?", Sql.ascii(cut.product()))));
     }
@@ -219,13 +222,13 @@ public class OverviewQueries {
                 .list(
                         session,
                         row -> Map.entry(
-                                row.getString(1),
+                                row.getString("name"),
                                 new Figures(
-                                        row.getLong(2),
-                                        row.getLong(3),
-                                        row.getLong(4),
-                                        row.getLong(5),
-                                        row.getLong(6))))
+                                        row.getLong("stock"),
+                                        row.getLong("on_the_way"),
+                                        row.getLong("overdue"),
+                                        row.getLong("sold"),
+                                        row.getLong("checks"))))
                 .stream()
                 .filter(one -> !one.getValue().equals(Figures.NONE))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Figures::plus));

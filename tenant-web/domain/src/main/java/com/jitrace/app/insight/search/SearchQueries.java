@@ -14,6 +14,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -41,6 +42,7 @@ public class SearchQueries {
     private final GoodsNameQueries goodsNameQueries;
     private final CurrentUser user;
     private final Session session;
+    private final GoodsSumQueries goodsSumQueries;
 
     @Inject
     SearchQueries(
@@ -49,13 +51,15 @@ public class SearchQueries {
             ReadModelQueries readModelQueries,
             GoodsNameQueries goodsNameQueries,
             CurrentUser user,
-            Session session) {
+            Session session,
+            GoodsSumQueries goodsSumQueries) {
         this.databases = databases;
         this.codes = codes;
         this.readModelQueries = readModelQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
         this.session = session;
+        this.goodsSumQueries = goodsSumQueries;
     }
 
     public List<Hit> find(String typed) {
@@ -144,21 +148,18 @@ public class SearchQueries {
                 ? rows(
                         Hit.Kind.UNIT,
                         Sql.of(
-                                "SELECT DISTINCT sscc AS id, sscc, '', sscc = ? FROM unit_label WHERE sscc LIKE ?",
+                                "SELECT DISTINCT sscc AS id, sscc AS name, '' AS detail, sscc = ? AS is_exact FROM unit_label WHERE sscc LIKE ?",
                                 text,
                                 Sql.containing(text)))
                 : List.of();
     }
 
     private List<Hit> orders(SearchText text) {
-        return read(() -> Sql.of(
-                                "SELECT ref FROM rm_holding WHERE ref = ? AND ? LIMIT 1",
-                                text.ref(),
-                                goodsNameQueries.followed())
-                        .texts(session))
-                .stream()
-                .map(ref -> new Hit(Hit.Kind.ORDER, ref, ref, product(ref), false))
-                .toList();
+        String ref = text.ref();
+        List<String> ownParties = goodsNameQueries.ownParties();
+        return read(() -> goodsSumQueries.isFollowed(ref, ownParties))
+                ? List.of(new Hit(Hit.Kind.ORDER, ref, ref, product(ref), false))
+                : List.of();
     }
 
     private List<Hit> despatches(String text) {
@@ -171,7 +172,7 @@ public class SearchQueries {
         return rows(
                 Hit.Kind.LOT,
                 Sql.of(
-                        "SELECT l.id, l.label, p.name, FALSE FROM production_lot l JOIN product p ON p.id = l.product_id"
+                        "SELECT l.id, l.label AS name, p.name AS detail, FALSE AS is_exact FROM production_lot l JOIN product p ON p.id = l.product_id"
                                 + " WHERE LOWER(l.label) LIKE LOWER(?) ORDER BY l.created_at DESC",
                         Sql.containing(text)));
     }
@@ -181,14 +182,14 @@ public class SearchQueries {
         List<Hit> own = rows(
                 Hit.Kind.PRODUCT,
                 Sql.of(
-                        "SELECT id, name, gtin, FALSE FROM product p WHERE ? ORDER BY name",
+                        "SELECT id, name, gtin AS detail, FALSE AS is_exact FROM product p WHERE ? ORDER BY name",
                         GoodsNameQueries.named(text)));
         if (!own.isEmpty()) {
             return own;
         }
         List<String> refs = read(() -> Sql.of(
-                        "SELECT DISTINCT ref FROM rm_holding WHERE ? AND ?",
-                        goodsNameQueries.followed(),
+                        "SELECT DISTINCT ref FROM ? WHERE ?",
+                        goodsNameQueries.followedGoods(),
                         goodsNameQueries.batches(text, ""))
                 .texts(session));
         return goodsNameQueries.products(refs).values().stream()
@@ -205,7 +206,7 @@ public class SearchQueries {
         return rows(
                 Hit.Kind.PARTNER,
                 Sql.of(
-                        "SELECT party_id, name, '', FALSE FROM partner WHERE name LIKE ? OR number LIKE ? ORDER BY number = ? DESC, name",
+                        "SELECT party_id AS id, name, '' AS detail, FALSE AS is_exact FROM partner WHERE name LIKE ? OR number LIKE ? ORDER BY number = ? DESC, name",
                         Sql.containing(text),
                         Sql.containing(text),
                         text));
@@ -218,15 +219,21 @@ public class SearchQueries {
         return rows(
                 Hit.Kind.REPORT,
                 Sql.of(
-                        "SELECT id, reference, '', TRUE FROM problem_report WHERE REPLACE(reference, '-', '') = ?",
+                        "SELECT id, reference AS name, '' AS detail, TRUE AS is_exact FROM problem_report WHERE REPLACE(reference, '-', '') = ?",
                         Sql.ascii(text).replaceAll("[- ]", "")));
     }
 
+    /** @param query with the columns {@code id, name, detail, is_exact} */
     private List<Hit> rows(Hit.Kind kind, Sql query) {
         return read(() -> Sql.of("? LIMIT ?", query, HITS_OF_A_KIND_MAX)
                 .list(
                         session,
-                        row -> new Hit(kind, row.getString(1), row.getString(2), row.getString(3), row.getBoolean(4))));
+                        row -> new Hit(
+                                kind,
+                                row.getString("id"),
+                                row.getString("name"),
+                                row.getString("detail"),
+                                row.getBoolean("is_exact"))));
     }
 
     private <T> T read(Supplier<T> query) {

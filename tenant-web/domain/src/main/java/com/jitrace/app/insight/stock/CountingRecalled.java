@@ -8,6 +8,7 @@ import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecalledItemQueries;
+import com.jitrace.app.sync.readmodel.RunRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -23,21 +24,21 @@ public class CountingRecalled {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final CurrentUser user;
-    private final GoodsFilterQueries goodsFilterQueries;
     private final RecalledItemQueries.Factory recalledItemQueriesFactory;
+    private final RunRepository runRepository;
 
     @Inject
     CountingRecalled(
             Databases databases,
             ReadModelQueries readModelQueries,
             CurrentUser user,
-            GoodsFilterQueries goodsFilterQueries,
-            RecalledItemQueries.Factory recalledItemQueriesFactory) {
+            RecalledItemQueries.Factory recalledItemQueriesFactory,
+            RunRepository runRepository) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.user = user;
-        this.goodsFilterQueries = goodsFilterQueries;
         this.recalledItemQueriesFactory = recalledItemQueriesFactory;
+        this.runRepository = runRepository;
     }
 
     /**
@@ -65,7 +66,13 @@ public class CountingRecalled {
                         () -> touched.stream()
                                 .collect(Collectors.toMap(
                                         group -> group,
-                                        group -> goodsFilterQueries.count(
-                                                group, recalled.getOrDefault(group.ref(), new BitSet())))));
+                                        group -> count(group, recalled.getOrDefault(group.ref(), new BitSet())))));
+    }
+
+    private long count(GoodsGroup group, BitSet recalled) {
+        return runRepository.of(group).stream()
+                .mapToLong(row ->
+                        recalled.get(row.run().first(), row.run().last() + 1).cardinality())
+                .sum();
     }
 }

@@ -14,8 +14,9 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
-import com.jitrace.app.sync.readmodel.ItemQueries;
+import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.sync.readmodel.UnitStockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -27,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -39,7 +39,7 @@ public class GoodsListQueries {
 
     /** Counting takes longer than reading a page, and paging or sorting does not change the result. A query may name each partner. */
     private static final QueryCache.Query<Long> TOTAL = new QueryCache.Query<>(
-            total -> 100_000, "rm_holding", "product", "code_batch", ArrivalQueries.CONFIRMATIONS);
+            total -> 100_000, GoodsSumQueries.HOLDINGS_TABLE, "product", "code_batch", ArrivalQueries.CONFIRMATIONS);
 
     private final Databases databases;
     private final GoodsNameQueries goodsNameQueries;
@@ -48,8 +48,9 @@ public class GoodsListQueries {
     private final QueryCache cache;
     private final Session session;
     private final ArrivalQueries.Factory arrivalQueriesFactory;
-    private final GoodsFilterQueries goodsFilterQueries;
     private final RunRepository runRepository;
+    private final GoodsOrderQueries goodsOrderQueries;
+    private final GoodsSumQueries goodsSumQueries;
 
     @Inject
     GoodsListQueries(
@@ -60,8 +61,9 @@ public class GoodsListQueries {
             QueryCache cache,
             Session session,
             ArrivalQueries.Factory arrivalQueriesFactory,
-            GoodsFilterQueries goodsFilterQueries,
-            RunRepository runRepository) {
+            RunRepository runRepository,
+            GoodsOrderQueries goodsOrderQueries,
+            GoodsSumQueries goodsSumQueries) {
         this.cache = cache;
         this.databases = databases;
         this.goodsNameQueries = goodsNameQueries;
@@ -69,25 +71,27 @@ public class GoodsListQueries {
         this.clock = clock;
         this.session = session;
         this.arrivalQueriesFactory = arrivalQueriesFactory;
-        this.goodsFilterQueries = goodsFilterQueries;
         this.runRepository = runRepository;
+        this.goodsOrderQueries = goodsOrderQueries;
+        this.goodsSumQueries = goodsSumQueries;
     }
 
     public ListRows<GoodsRow> list(GoodsFilter filter, ListQuery query) {
         OrganisationId self = user.required().organisation();
         Sql movable = movable();
         Sql condition = condition(filter);
-        GoodsOrder order = new GoodsOrder(query, databases, self, goodsNameQueries);
+
         if (query.rowsMax() > ListQuery.PAGE_ROWS_MAX) {
             // an export's count and rows are those of one moment
-            SqlList all = goodsFilterQueries.of(order, condition);
+            SqlList all = goodsOrderQueries.sortable(query, condition);
             return databases.inTransaction(self, () -> all.read(session, query, rest -> rows(movable, rest)));
         }
         long total = total(filter, "COUNT(*)", condition);
-        Function<Sql, ListRows<GoodsRow>> among = some -> goodsFilterQueries
-                .of(order, some)
+        Function<Sql, ListRows<GoodsRow>> among = some -> goodsOrderQueries
+                .sortable(query, some)
                 .read(total, query, rest -> databases.readOnly(self, () -> rows(movable, rest)));
-        return beginning(order)
+        return goodsOrderQueries
+                .beginning(query)
                 .map(first -> among.apply(Sql.of("? AND ?", condition, first)))
                 .filter(page -> page.rows().size() == Math.min(query.rowsMax(), total - page.offset()))
                 .orElseGet(() -> among.apply(condition));
@@ -95,7 +99,7 @@ public class GoodsListQueries {
 
     /** Incoming goods depend on further tables, and are found by an index. */
     private long total(GoodsFilter filter, String expression, Sql condition) {
-        Sql query = Sql.of("SELECT " + expression + " FROM rm_holding WHERE ?", condition);
+        Sql query = Sql.of("SELECT " + expression + " FROM ? WHERE ?", goodsNameQueries.followedGoods(), condition);
         return databases.readOnly(user.required().organisation(), () -> {
             cache.recheck();
             return filter.stage() == GoodsFilter.Stage.INCOMING
@@ -106,15 +110,18 @@ public class GoodsListQueries {
 
     /** The rows that have been at this stage longest; the others are not counted. */
     public List<GoodsRow> oldest(GoodsFilter filter, int rowsMax) {
-        Sql source =
-                Sql.of("rm_holding WHERE ? ORDER BY since, " + GoodsOrder.KEY + " LIMIT ?", condition(filter), rowsMax);
+        Sql source = Sql.of(
+                "? WHERE ? ORDER BY since, " + GoodsOrderQueries.KEY + " LIMIT ?",
+                goodsNameQueries.followedGoods(),
+                condition(filter),
+                rowsMax);
         Sql movable = movable();
         return databases.inTransaction(user.required().organisation(), () -> rows(movable, source));
     }
 
     /** Newest first, for programs; it counts only the first rows. */
     public ListPage<GoodsRow> page(GoodsFilter filter, int number) {
-        Sql source = Sql.of("rm_holding WHERE ?", condition(filter));
+        Sql source = Sql.of("? WHERE ?", goodsNameQueries.followedGoods(), condition(filter));
         Sql movable = movable();
         return databases.inTransaction(
                 user.required().organisation(),
@@ -122,7 +129,9 @@ public class GoodsListQueries {
                         session,
                         source,
                         number,
-                        limit -> rows(movable, Sql.of("? ORDER BY " + GoodsOrder.NEWEST_FIRST + " ?", source, limit))));
+                        limit -> rows(
+                                movable,
+                                Sql.of("? ORDER BY " + GoodsOrderQueries.NEWEST_FIRST + " ?", source, limit))));
     }
 
     /** The number of items that fit. */
@@ -139,15 +148,45 @@ public class GoodsListQueries {
         ArrivalQueries arrivals = filter.dependsOnArrivals()
                 ? databases.readOnly(user.required().organisation(), arrivals()::prepared)
                 : arrivals();
-        return condition(
-                filter,
-                goodsNameQueries,
-                arrivals,
-                () -> databases.inTransaction(user.required().organisation(), arrivals::place));
+        List<String> holders = filter.holder().equals(GoodsFilter.SELF)
+                ? goodsNameQueries.ownParties()
+                : List.of(Sql.ascii(filter.holder()));
+        return Sql.of(
+                        "? AND ? AND ?",
+                        stage(filter, arrivals),
+                        goodsNameQueries.batches(filter.text(), filter.product()),
+                        filter.place().isEmpty()
+                                ? at("")
+                                : at(
+                                        filter.place(),
+                                        databases.inTransaction(user.required().organisation(), arrivals::place)))
+                .andIf(
+                        !filter.holder().isEmpty(),
+                        "custodian IN (?) AND NOT ? OR addressee IN (?) OR ? AND custodian = ''",
+                        holders,
+                        arrivals.isDelivered(),
+                        holders,
+                        filter.holder().equals(GoodsFilter.SELF));
+    }
+
+    private Sql stage(GoodsFilter filter, ArrivalQueries arrivals) {
+        return switch (filter.stage()) {
+            case CURRENT -> Sql.of("status IN ('issued', 'released')");
+            case ISSUED -> Sql.of("status = 'issued'");
+            case STOCK -> Sql.of("status = 'released' AND NOT ?", arrivals.isOnTheWay());
+            case INCOMING ->
+                Sql.of(
+                        "addressee IN (?) AND (custodian <> addressee OR NOT EXISTS (SELECT 1 FROM receiving_part gated WHERE gated.ref = h.ref))",
+                        goodsNameQueries.ownParties());
+            case WAY -> arrivals.isOnTheWay();
+            case LATE -> arrivals.isLate();
+            case SOLD -> Sql.of("status = 'sold'");
+            case ENDED -> Sql.of("status NOT IN ('issued', 'released', 'sold')");
+        };
     }
 
     private ArrivalQueries arrivals() {
-        return arrivalQueriesFactory.create("rm_holding", clock.millis());
+        return arrivalQueriesFactory.create("h", clock.millis());
     }
 
     /** The labels of the outermost cases and pallets in which these groups are on their way to this organisation. */
@@ -159,13 +198,10 @@ public class GoodsListQueries {
         if (refs.isEmpty()) {
             return Map.of();
         }
-        // the chain nests units four deep at most
-        Sql query = Sql.of("""
-                SELECT DISTINCT r.ref, r.custodian, r.addressee, r.place, r.status, COALESCE(l.sscc, d.id, c.id, b.id, a.id) AS label
-                FROM rm_run r JOIN rm_unit a ON a.id = r.unit LEFT JOIN rm_unit b ON b.id = a.inside
-                  LEFT JOIN rm_unit c ON c.id = b.inside LEFT JOIN rm_unit d ON d.id = c.inside
-                  LEFT JOIN unit_label l ON l.unit_id = COALESCE(d.id, c.id, b.id, a.id)
-                WHERE r.addressee IN (?) AND r.ref IN (?) ORDER BY label""", goodsNameQueries.ownParties(), refs);
+        Sql query = Sql.of(
+                "SELECT DISTINCT r.ref, r.custodian, r.addressee, r.place, r.status, COALESCE(l.sscc, r.outermost) AS label"
+                        + " FROM (?) r LEFT JOIN unit_label l ON l.unit_id = r.outermost ORDER BY label",
+                UnitStockQueries.packedOnTheWay(goodsNameQueries.ownParties(), refs));
         return databases
                 .inTransaction(
                         user.required().organisation(),
@@ -184,13 +220,11 @@ public class GoodsListQueries {
                 .toList();
     }
 
-    /** Each query reads one entry of an index for each value, and not all goods. */
     private List<String> places() {
         Map<String, String> destinations = arrivalQueriesFactory.destinations();
         return Stream.concat(
-                        Sql.of("SELECT DISTINCT place FROM rm_holding").texts(session).stream(),
-                        Sql.of("SELECT DISTINCT addressee FROM rm_holding").texts(session).stream()
-                                .map(party -> destinations.getOrDefault(party, "")))
+                        goodsSumQueries.places().stream(),
+                        goodsSumQueries.addressees().stream().map(party -> destinations.getOrDefault(party, "")))
                 .toList();
     }
 
@@ -220,7 +254,8 @@ public class GoodsListQueries {
     private Optional<Selection> select(Sql condition, Predicate<List<GoodsRow>> asShown, Predicate<String> wanted) {
         Sql movable = movable();
         return databases.inTransaction(user.required().organisation(), () -> {
-            List<GoodsRow> rows = rows(movable, Sql.of("rm_holding WHERE ? AND ?", condition, movable));
+            List<GoodsRow> rows =
+                    rows(movable, Sql.of("? WHERE ? AND ?", goodsNameQueries.followedGoods(), condition, movable));
             if (!asShown.test(rows)) {
                 return Optional.empty();
             }
@@ -232,7 +267,7 @@ public class GoodsListQueries {
     }
 
     private List<Selection.Range> ranges(GoodsGroup group) {
-        return runRepository.unmarkedWhere(ItemQueries.condition(group)).stream()
+        return runRepository.of(group).stream()
                 .map(row -> new Selection.Range(
                         row.ref(), row.run().first(), row.run().last()))
                 .toList();
@@ -248,7 +283,7 @@ public class GoodsListQueries {
 
     private List<GoodsRow> rows(Sql movable, Sql source) {
         return Sql.of(
-                        "SELECT " + GoodsOrder.KEY
+                        "SELECT " + GoodsOrderQueries.KEY
                                 + ", items, since, ? AS late, usual_millis, ? AS movable, ? AS delivered FROM ?",
                         arrivals().isLate(),
                         movable,
@@ -266,29 +301,13 @@ public class GoodsListQueries {
                                 row.getBoolean("delivered")));
     }
 
-    static GoodsGroup group(ResultSet row) throws SQLException {
-        return new GoodsGroup(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5));
-    }
-
-    /** @param placeOfRow read only if the filter names a place */
-    static Sql condition(
-            GoodsFilter filter, GoodsNameQueries goodsNameQueries, ArrivalQueries arrivals, Supplier<Sql> placeOfRow) {
-        List<String> holders = filter.holder().equals(GoodsFilter.SELF)
-                ? goodsNameQueries.ownParties()
-                : List.of(Sql.ascii(filter.holder()));
-        return Sql.of(
-                        "? AND ? AND ? AND ?",
-                        GoodsFilterQueries.stage(filter, goodsNameQueries, arrivals),
-                        goodsNameQueries.followed(),
-                        goodsNameQueries.batches(filter.text(), filter.product()),
-                        filter.place().isEmpty() ? at("") : at(filter.place(), placeOfRow.get()))
-                .andIf(
-                        !filter.holder().isEmpty(),
-                        "custodian IN (?) AND NOT ? OR addressee IN (?) OR ? AND custodian = ''",
-                        holders,
-                        arrivals.isDelivered(),
-                        holders,
-                        filter.holder().equals(GoodsFilter.SELF));
+    private static GoodsGroup group(ResultSet row) throws SQLException {
+        return new GoodsGroup(
+                row.getString("ref"),
+                row.getString("custodian"),
+                row.getString("addressee"),
+                row.getString("place"),
+                row.getString("status"));
     }
 
     /** The condition for rows in this country or region; for all rows if it is "". */
@@ -301,17 +320,5 @@ public class GoodsListQueries {
         return place.isEmpty()
                 ? Sql.of("TRUE")
                 : Sql.of(place.length() == 2 ? "LEFT(?, 2) = ?" : "? = ?", ofRow, Sql.ascii(place));
-    }
-
-    /** For an order by names, which no index has: a condition for the rows with which it begins. If they fill a page, the others need no sorting. */
-    Optional<Sql> beginning(GoodsOrder order) {
-        return switch (order.query().sort()) {
-            case "product" -> Optional.of(goodsFilterQueries.ofFirstProducts(order));
-            case "holder" ->
-                Optional.of(order.holders())
-                        .filter(all -> all.size() > GoodsOrder.FIRST_HOLDERS)
-                        .map(order::ofFirstHolders);
-            default -> Optional.empty();
-        };
     }
 }

@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -208,8 +209,13 @@ public class GoodsNameQueries {
         return Sql.of("(p.name LIKE ? OR p.gtin LIKE ?)", Sql.containing(text), Sql.containing(Sql.ascii(text)));
     }
 
-    /** The condition for the groups of goods that it follows: its own products anywhere, and others' only while it has or expects them. */
+    /** The groups of goods that it follows, as the table {@code h} with the columns of {@link GoodsSumQueries#followedBy}. */
+    public Sql followedGoods() {
+        return Sql.of("(?) h", GoodsSumQueries.followedBy(ownParties()));
+    }
+
+    /** The condition for those groups. */
     public Sql followed() {
-        return Sql.of("(product_id <> '' OR custodian IN (?) OR addressee IN (?))", ownParties(), ownParties());
+        return GoodsSumQueries.isFollowedBy(ownParties());
     }
 }

@@ -49,12 +49,9 @@ public class OwnTradeQueries {
     }
 
     private static final String QUERY = """
-            SELECT EXISTS (SELECT 1 FROM part_number) OR EXISTS (SELECT 1 FROM bill_of_material) OR EXISTS (SELECT 1 FROM receiving_gate)
-                OR EXISTS (SELECT 1 FROM rm_authorisation WHERE acts LIKE '%commission%' AND acts NOT LIKE '%release%'),
-              EXISTS (SELECT 1 FROM rm_authorisation WHERE acts LIKE '%authorise%'),
-              EXISTS (SELECT 1 FROM site_staff WHERE account_id = ?),
-              COALESCE((SELECT zone FROM console_zone WHERE zone <> ''), 'UTC'),
-              EXISTS (SELECT 1 FROM shop_order), ?""";
+            SELECT EXISTS (SELECT 1 FROM part_number) OR EXISTS (SELECT 1 FROM bill_of_material) OR EXISTS (SELECT 1 FROM receiving_gate) OR ? AS parts,
+            ? AS admits, EXISTS (SELECT 1 FROM site_staff WHERE account_id = ?) AS shop,
+            COALESCE((SELECT zone FROM console_zone WHERE zone <> ''), 'UTC') AS zone, EXISTS (SELECT 1 FROM shop_order) AS orders, ? AS releases""";
 
     private final Databases databases;
     private final SiteQueries siteQueries;
@@ -85,17 +82,22 @@ public class OwnTradeQueries {
             SignedIn who = user.required();
             Profile read = databases.inTransaction(
                     who.organisation(),
-                    () -> Sql.of(QUERY, who.accountId(), ReadModelQueries.anyAuthorisationFor("release"))
+                    () -> Sql.of(
+                                    QUERY,
+                                    ReadModelQueries.anySupplierAuthorisation(),
+                                    ReadModelQueries.anyAuthorisationFor("authorise"),
+                                    who.accountId(),
+                                    ReadModelQueries.anyAuthorisationFor("release"))
                             .list(
                                     session,
                                     row -> new Profile(
-                                            row.getBoolean(1),
-                                            row.getBoolean(2),
-                                            row.getBoolean(3),
-                                            row.getBoolean(5),
+                                            row.getBoolean("parts"),
+                                            row.getBoolean("admits"),
+                                            row.getBoolean("shop"),
+                                            row.getBoolean("orders"),
                                             true,
-                                            row.getBoolean(6),
-                                            ZoneId.of(row.getString(4)),
+                                            row.getBoolean("releases"),
+                                            ZoneId.of(row.getString("zone")),
                                             usedFeatureQueries.in()))
                             .getFirst());
             profile = new Profile(

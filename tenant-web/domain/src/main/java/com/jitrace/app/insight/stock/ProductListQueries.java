@@ -10,6 +10,9 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.GoodsSumQueries;
+import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -17,6 +20,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
@@ -44,13 +48,23 @@ public class ProductListQueries {
     private final CurrentUser user;
     private final Clock clock;
     private final Session session;
+    private final GoodsSumQueries goodsSumQueries;
+    private final BatchQueries batchQueries;
 
     @Inject
-    ProductListQueries(Databases databases, CurrentUser user, Clock clock, Session session) {
+    ProductListQueries(
+            Databases databases,
+            CurrentUser user,
+            Clock clock,
+            Session session,
+            GoodsSumQueries goodsSumQueries,
+            BatchQueries batchQueries) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
         this.session = session;
+        this.goodsSumQueries = goodsSumQueries;
+        this.batchQueries = batchQueries;
     }
 
     /** The text is a part of a name, GTIN or SKU. */
@@ -78,17 +92,16 @@ public class ProductListQueries {
 
     /** Joins {@code s.total} if the list is sorted by a sum. One pass over a table is faster than a look-up for each product. */
     private Sql sortedSums(String column) {
-        String join =
-                "LEFT JOIN (SELECT product_id, SUM(?) AS total FROM ? GROUP BY product_id) s ON s.product_id = p.id";
+        String join = "LEFT JOIN (?) s ON s.product_id = p.id";
         return switch (column) {
-            case "count" -> Sql.of(join, Sql.of("items"), Sql.of("rm_holding USE INDEX (PRIMARY)"));
-            case "inMarket" ->
-                Sql.of(join, Sql.of("items"), Sql.of("rm_holding USE INDEX (PRIMARY) WHERE status = 'released'"));
+            case "count" -> Sql.of(join, GoodsSumQueries.totalsOfProducts(GoodsSumQueries.Counted.ALL));
+            case "inMarket" -> Sql.of(join, GoodsSumQueries.totalsOfProducts(GoodsSumQueries.Counted.IN_MARKET));
             case "checks" ->
                 Sql.of(
                         join,
-                        Sql.of("checks"),
-                        Sql.of("check_day USE INDEX (PRIMARY) WHERE epoch_day > ?", lastUncountedDay()));
+                        Sql.of(
+                                "SELECT product_id, SUM(checks) AS total FROM check_day USE INDEX (PRIMARY) WHERE epoch_day > ? GROUP BY product_id",
+                                lastUncountedDay()));
             default -> Sql.of("");
         };
     }
@@ -98,11 +111,8 @@ public class ProductListQueries {
     }
 
     private List<ProductRow> rows(List<String> ids) {
-        String goods =
-                "SELECT product_id, SUM(items) FROM rm_holding WHERE product_id IN (?) AND ? GROUP BY product_id";
-        Map<String, Long> codes = Sql.of(goods, ids, true).sums(session);
-        Map<String, Long> inMarket =
-                Sql.of(goods, ids, Sql.of("status = 'released'")).sums(session);
+        Map<String, Long> codes = goodsSumQueries.itemsByProduct(ids, GoodsSumQueries.Counted.ALL);
+        Map<String, Long> inMarket = goodsSumQueries.itemsByProduct(ids, GoodsSumQueries.Counted.IN_MARKET);
         Map<String, Long> checks = Sql.of(
                         "SELECT product_id, SUM(checks) FROM check_day WHERE product_id IN (?) AND epoch_day > ? GROUP BY product_id",
                         ids,
@@ -147,40 +157,32 @@ public class ProductListQueries {
     /** Every order that is on the chain, newest first. */
     public List<OrderName> certifiedOrders() {
         return read(() -> Sql.of(
-                        "SELECT b.ref, p.name FROM rm_batch b JOIN product p ON p.id = b.product_id ORDER BY b.leaf_index DESC")
+                        "SELECT b.ref, p.name FROM (?) b JOIN product p ON p.id = b.product_id ORDER BY b.leaf_index DESC",
+                        StockQueries.productsOfBatches())
                 .list(session, row -> new OrderName(row.getString("ref"), row.getString("name"))));
     }
 
     /** By the order, for those that have such items. */
     public Map<String, Unreleased> unreleased() {
-        String last =
-                " FROM rm_run r WHERE r.ref = h.ref AND r.status = 'issued' ORDER BY r.first_index DESC LIMIT 1) AS first AS last";
-        Sql query = Sql.of("SELECT h.ref, (SELECT r.first_index" + last + ", (SELECT r.last_index" + last
-                + ", SUM(h.items) AS others FROM rm_holding h WHERE h.status = 'issued' GROUP BY h.ref");
-        return read(() -> query.list(
-                        session,
-                        row -> Map.entry(
-                                row.getString("ref"),
-                                new Unreleased(
-                                        row.getInt("first"),
-                                        row.getInt("last"),
-                                        row.getLong("others") - (row.getInt("last") - row.getInt("first") + 1)))))
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return read(goodsSumQueries::unreleased).stream()
+                .collect(Collectors.toMap(
+                        GoodsSumQueries.UnreleasedItems::ref,
+                        items -> new Unreleased(
+                                items.runFirst(),
+                                items.runLast(),
+                                items.total() - (items.runLast() - items.runFirst() + 1))));
     }
 
     /** Those of these orders that are on the chain. */
     public List<String> certified(List<String> refs) {
-        return read(
-                () -> Sql.of("SELECT ref FROM rm_batch WHERE ref IN (?)", refs).texts(session));
+        return read(() -> batchQueries.productsByRef(Set.copyOf(refs))).keySet().stream()
+                .sorted()
+                .toList();
     }
 
     /** The number of an order's items by their status. */
     public Map<String, Long> itemsOf(String ref) {
-        return read(() -> Sql.of(
-                        "SELECT status, SUM(items) FROM rm_holding WHERE ref = ? AND product_id <> '' GROUP BY status",
-                        Sql.ascii(ref))
-                .sums(session));
+        return read(() -> goodsSumQueries.itemsByStatus(ref));
     }
 
     private <T> T read(Supplier<T> query) {

@@ -11,10 +11,9 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.sync.readmodel.UnitStockQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.hibernate.Session;
@@ -32,30 +31,35 @@ public class UnitListQueries {
      */
     public record UnitRow(String id, String sscc, ItemState.Custody custody, int cases, Map<String, Long> items) {}
 
+    private record LabelledUnit(String id, String sscc, String custodian, String addressee, String place) {}
+
     private final Databases databases;
     private final GoodsNameQueries goodsNameQueries;
     private final CurrentUser user;
     private final Session session;
+    private final UnitStockQueries unitStockQueries;
 
     @Inject
-    UnitListQueries(Databases databases, GoodsNameQueries goodsNameQueries, CurrentUser user, Session session) {
+    UnitListQueries(
+            Databases databases,
+            GoodsNameQueries goodsNameQueries,
+            CurrentUser user,
+            Session session,
+            UnitStockQueries unitStockQueries) {
         this.databases = databases;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
         this.session = session;
+        this.unitStockQueries = unitStockQueries;
     }
 
     /** The text is a part of the number on the label. */
     public ListRows<UnitRow> page(ListQuery query) {
         String text = Sscc.read(query.text()).map(Sscc::value).orElse(query.text());
         Sql source = Sql.of(
-                "rm_unit u LEFT JOIN unit_label l ON l.unit_id = u.id WHERE ?",
-                Sql.of(
-                                "u.inside = '' AND (u.custodian IN (?) OR u.addressee IN (?)) AND (EXISTS (SELECT 1 FROM rm_run r"
-                                        + " WHERE r.unit = u.id) OR EXISTS (SELECT 1 FROM rm_unit i WHERE i.inside = u.id))",
-                                goodsNameQueries.ownParties(),
-                                goodsNameQueries.ownParties())
-                        .andIf(!text.isEmpty(), "l.sscc LIKE ?", Sql.containing(Sql.ascii(text))));
+                "(?) u LEFT JOIN unit_label l ON l.unit_id = u.id WHERE ?",
+                UnitStockQueries.outermostOf(goodsNameQueries.ownParties()),
+                Sql.of("TRUE").andIf(!text.isEmpty(), "l.sscc LIKE ?", Sql.containing(Sql.ascii(text))));
         SqlList list = new SqlList("u.id", source, "u.last_leaf DESC, u.id")
                 .sortable("inUnit", "l.sscc")
                 .sortable("state", Sql.of("u.addressee"), Sql.of("u.place"));
@@ -67,35 +71,22 @@ public class UnitListQueries {
 
     private List<UnitRow> rows(List<String> ids) {
         return Sql.of(
-                        "SELECT u.id, COALESCE(l.sscc, ''), u.custodian, u.addressee, u.place FROM rm_unit u LEFT JOIN unit_label l ON l.unit_id = u.id WHERE ?",
-                        SqlList.inOrder("u.id", ids))
-                .list(
-                        session,
-                        row -> filled(
-                                row.getString(1),
-                                row.getString(2),
-                                new ItemState.Custody(row.getString(3), row.getString(4), row.getString(5))));
+                        "SELECT u.id, COALESCE(l.sscc, '') AS sscc, u.custodian, u.addressee, u.place FROM (?) u LEFT JOIN unit_label l ON l.unit_id = u.id ORDER BY FIELD(u.id, ?)",
+                        UnitStockQueries.custodyOf(ids),
+                        ids)
+                .list(session, LabelledUnit.class)
+                .stream()
+                .map(this::withContents)
+                .toList();
     }
 
-    private UnitRow filled(String id, String sscc, ItemState.Custody custody) {
-        List<String> within = new ArrayList<>(List.of(id));
-        List<String> cases = inside(within);
-        for (List<String> level = cases; !level.isEmpty(); level = inside(level)) {
-            within.addAll(level);
-        }
+    private UnitRow withContents(LabelledUnit unit) {
+        UnitStockQueries.Contents contents = unitStockQueries.contentsOf(unit.id());
         return new UnitRow(
-                id,
-                sscc,
-                custody,
-                cases.size(),
-                Sql.of(
-                                "SELECT ref, SUM(?) FROM rm_run WHERE unit IN (?) GROUP BY ref",
-                                RunRepository.UNMARKED_ITEMS,
-                                within)
-                        .sums(session));
-    }
-
-    private List<String> inside(List<String> units) {
-        return Sql.of("SELECT id FROM rm_unit WHERE inside IN (?)", units).texts(session);
+                unit.id(),
+                unit.sscc(),
+                new ItemState.Custody(unit.custodian(), unit.addressee(), unit.place()),
+                contents.cases(),
+                contents.items());
     }
 }

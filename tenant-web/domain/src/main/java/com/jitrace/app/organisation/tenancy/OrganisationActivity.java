@@ -36,24 +36,26 @@ public class OrganisationActivity {
     private final Databases databases;
     private final Clock clock;
     private final Map<OrganisationId, Long> notedAt = new ConcurrentHashMap<>();
+    private final Session session;
 
     @Inject
-    OrganisationActivity(Databases databases, Clock clock) {
+    OrganisationActivity(Databases databases, Clock clock, Session session) {
         this.databases = databases;
         this.clock = clock;
+        this.session = session;
     }
 
     void noteUse(OrganisationId organisation) {
         if (needsNote(organisation, clock.millis())) {
-            databases.bookkeepingWithSession(session -> {
-                noteUse(session, Set.of(organisation));
+            databases.bookkeepingWithSession(control -> {
+                noteUse(Set.of(organisation));
                 return true;
             });
         }
     }
 
     /** Marks organisations in the caller's transaction on the control database. */
-    public void noteUse(Session control, Set<OrganisationId> organisations) {
+    public void noteUse(Set<OrganisationId> organisations) {
         long now = clock.millis();
         // sorted, so that two transactions lock the rows in the same order
         List<OrganisationId> unmarked = organisations.stream()
@@ -61,7 +63,7 @@ public class OrganisationActivity {
                 .sorted(Comparator.comparing(OrganisationId::value))
                 .toList();
         Sql.insert(
-                control,
+                session,
                 "INSERT INTO organisation_activity (organisation_id, due_at, used_until)",
                 unmarked.stream()
                         .map(one -> List.of(one.value(), now + LOOK_EACH.toMillis(), now + LASTS.toMillis()))

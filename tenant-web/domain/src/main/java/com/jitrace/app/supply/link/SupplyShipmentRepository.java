@@ -3,6 +3,7 @@ package com.jitrace.app.supply.link;
 import com.jitrace.app.goods.expected.ItemLists;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.supplied.Pairing;
+import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.link.SupplyShipment.SupplyStage;
 import com.jitrace.app.supply.part.StoredRecord;
@@ -199,7 +200,7 @@ public class SupplyShipmentRepository {
                         row -> new SupplyLine(
                                 row.getLong("id"),
                                 row.getString("shipment"),
-                                Pairing.read(row),
+                                SupplyLinkRepository.pairing(row),
                                 row.getBoolean("came_back")));
     }
 }

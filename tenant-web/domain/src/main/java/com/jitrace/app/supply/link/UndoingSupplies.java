@@ -17,7 +17,6 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.RunBuffer;
 import com.jitrace.app.sync.readmodel.RunTable;
@@ -52,7 +51,6 @@ class UndoingSupplies {
     private final SupplyChainQueries supplyChainQueries;
     private final SupplyShipmentRepository supplyShipmentRepository;
     private final ItemEventRepository itemEventRepository;
-    private final ReadModelQueries readModelQueries;
     private final RunTableRepository runTableRepository;
 
     @Inject
@@ -67,7 +65,6 @@ class UndoingSupplies {
             SupplyChainQueries supplyChainQueries,
             SupplyShipmentRepository supplyShipmentRepository,
             ItemEventRepository itemEventRepository,
-            ReadModelQueries readModelQueries,
             RunTableRepository runTableRepository) {
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
@@ -79,7 +76,6 @@ class UndoingSupplies {
         this.supplyChainQueries = supplyChainQueries;
         this.supplyShipmentRepository = supplyShipmentRepository;
         this.itemEventRepository = itemEventRepository;
-        this.readModelQueries = readModelQueries;
         this.runTableRepository = runTableRepository;
     }
 
@@ -163,7 +159,7 @@ class UndoingSupplies {
     }
 
     Pieces inState(Pieces items, Predicate<ItemState> wanted) {
-        RunBuffer runs = new RunBuffer(readModelQueries, runTableRepository, RunTable.READ_MODEL);
+        RunBuffer runs = runTableRepository.buffer(RunTable.READ_MODEL);
         runs.preload(items.items());
         return Pieces.of(items.stretches().stream()
                 .flatMap(some -> runs.within(some.ref(), some.span()).stream()

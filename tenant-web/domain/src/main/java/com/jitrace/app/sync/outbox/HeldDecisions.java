@@ -4,7 +4,6 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
 import com.jitrace.chain.entry.Countersign;
 import com.jitrace.chain.entry.OwnKeyChange;
@@ -15,9 +14,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
-/** Decisions that wait for a brand's own key. They are not among the {@link OutboxRepository}, so they delay no other. Works in the caller's transaction. */
+/** Decisions that wait for a brand's own key. They are not among the open rows, so they delay no other. Works in the caller's transaction. */
 @ApplicationScoped
 public class HeldDecisions {
     /** The reason of a refusal that comes from the brand, not from the chain. */
@@ -32,7 +30,6 @@ public class HeldDecisions {
     private final Outbox outbox;
     private final Events events;
     private final Clock clock;
-    private final Session session;
     private final OutboxRepository outboxRepository;
     private final CertifiedOwnKey certifiedOwnKey;
 
@@ -42,14 +39,12 @@ public class HeldDecisions {
             Outbox outbox,
             Events events,
             Clock clock,
-            Session session,
             OutboxRepository outboxRepository,
             CertifiedOwnKey certifiedOwnKey) {
         this.databases = databases;
         this.outbox = outbox;
         this.events = events;
         this.clock = clock;
-        this.session = session;
         this.outboxRepository = outboxRepository;
         this.certifiedOwnKey = certifiedOwnKey;
     }
@@ -60,7 +55,7 @@ public class HeldDecisions {
                 || certifiedOwnKey.at(clock.millis()).pub().isEmpty()) {
             return decisions;
         }
-        decisions.stream().filter(HeldDecisions::lacksCountersignature).forEach(decision -> hold(decision));
+        decisions.stream().filter(HeldDecisions::lacksCountersignature).forEach(this::hold);
         return decisions.stream()
                 .filter(decision -> !lacksCountersignature(decision))
                 .toList();
@@ -79,7 +74,7 @@ public class HeldDecisions {
         List<Statement> unsigned = decision.statements().stream()
                 .filter(one -> !(one instanceof Countersign))
                 .toList();
-        outboxRepository.hold(unsigned, now, decision.id());
+        outboxRepository.hold(decision.id(), unsigned, now);
         events.publish(new SubmissionHeld(decision.id(), decision.subject(), now));
     }
 
@@ -87,32 +82,26 @@ public class HeldDecisions {
     public void resume(HeldDecision decision, Countersign signature) {
         List<Statement> signed = Stream.concat(decision.statements().stream(), Stream.of(signature))
                 .toList();
-        outboxRepository.setStatements(signed, decision.id());
-        resumeWhere(Sql.of("id = ?", decision.id()));
+        outboxRepository.setStatements(decision.id(), signed);
+        outboxRepository.resume(decision.id(), clock.millis());
+        wakeAfterCommit();
     }
 
     /** For a brand that no longer has an own key. A change of the key is dropped, because it could bring back a lost one. */
     public void resumeAll() {
         dropKeyChanges();
-        resumeWhere(Sql.of("state = 'HELD'"));
+        outboxRepository.resumeAllHeld(clock.millis());
+        wakeAfterCommit();
     }
 
-    private void resumeWhere(Sql condition) {
-        long now = clock.millis();
-        Sql.of(
-                        "UPDATE outbox SET state = 'WAITING', open_item = ?, resumed_at = ?, changed_at = ? WHERE ?",
-                        OutboxRepository.NO_SINGLE_ITEM,
-                        now,
-                        now,
-                        condition)
-                .execute(session);
+    private void wakeAfterCommit() {
         OrganisationId organisation = databases.workingFor();
         databases.afterCommit(() -> outbox.wake(organisation));
     }
 
     /** Refuses a locked decision. */
     public void decline(HeldDecision decision) {
-        outboxRepository.decline(clock.millis(), decision.id());
+        outboxRepository.decline(decision.id(), clock.millis());
         events.publish(new SubmissionRefused(decision.id(), decision.subject(), DECLINED, decision.createdBy()));
     }
 
@@ -129,6 +118,6 @@ public class HeldDecisions {
     }
 
     private void dropKeyChanges() {
-        outboxRepository.lockHeldOfSubjects(KEY_CHANGES).forEach(change -> decline(change));
+        outboxRepository.lockHeldOfSubjects(KEY_CHANGES).forEach(this::decline);
     }
 }

@@ -143,20 +143,11 @@ public class OutboxRepository {
     /** Oldest first. */
     List<Head> heads(Set<Long> except, int rowsMax) {
         return Sql.of(
-                        "SELECT id, party_id, COALESCE(batch_id, ''), state = 'SUBMITTED', not_after, sold_ref <> '', GREATEST(created_at, resumed_at)"
+                        "SELECT id, party_id, COALESCE(batch_id, '') AS batch_id, state = 'SUBMITTED' AS submitted, not_after, sold_ref <> '' AS only_sells, GREATEST(created_at, resumed_at) AS open_since"
                                 + OPEN + " AND ? ORDER BY id LIMIT ?",
                         Sql.of("first_entry = 0").andIf(!except.isEmpty(), "id NOT IN (?)", except),
                         rowsMax)
-                .list(
-                        session,
-                        row -> new Head(
-                                row.getLong(1),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getBoolean(4),
-                                row.getLong(5),
-                                row.getBoolean(6),
-                                row.getLong(7)));
+                .list(session, Head.class);
     }
 
     /** Those of these rows that are still open and not signed, oldest first. Only the holder of the locked lease may ask. */
@@ -366,43 +357,39 @@ public class OutboxRepository {
         return Optional.ofNullable(session.find(OutboxRow.class, id));
     }
 
-    public Optional<OutboxRow> find(Long id) {
-        return Optional.ofNullable(session.find(OutboxRow.class, id));
-    }
-
-    void hold(List<Statement> unsigned, long now, long decisionId) {
+    void hold(long id, List<Statement> unsigned, long now) {
         Sql.of(
                         "UPDATE outbox SET state = 'HELD', statements = ?, open_item = NULL, batch_id = NULL, signed_batch = NULL, not_after = 0, changed_at = ? WHERE id = ?",
                         StatementText.write(unsigned),
                         now,
-                        decisionId)
+                        id)
                 .execute(session);
     }
 
-    void setStatements(List<Statement> signed, long heldDecisionId) {
-        Sql.of("UPDATE outbox SET statements = ? WHERE id = ?", StatementText.write(signed), heldDecisionId)
+    void setStatements(long id, List<Statement> signed) {
+        Sql.of("UPDATE outbox SET statements = ? WHERE id = ?", StatementText.write(signed), id)
                 .execute(session);
     }
 
-    void decline(long now, long heldDecisionId) {
+    void decline(long id, long now) {
         Sql.of(
                         "UPDATE outbox SET state = 'REFUSED', reason = ?, changed_at = ? WHERE id = ?",
                         HeldDecisions.DECLINED,
                         now,
-                        heldDecisionId)
+                        id)
                 .execute(session);
     }
 
-    boolean hasOpenOfSubjects(List<String> keyChanges) {
+    boolean hasOpenOfSubjects(List<String> subjects) {
         return Sql.of(
                                 "SELECT COUNT(*) FROM outbox WHERE state IN ('WAITING', 'SUBMITTED') AND subject IN (?)",
-                                keyChanges)
+                                subjects)
                         .number(session)
                 > 0;
     }
 
-    List<HeldDecisions.HeldDecision> lockHeldOfSubjects(List<String> keyChanges) {
-        return readHeld(Sql.of("AND subject IN (?) FOR UPDATE", keyChanges));
+    List<HeldDecisions.HeldDecision> lockHeldOfSubjects(List<String> subjects) {
+        return readHeld(Sql.of("AND subject IN (?) FOR UPDATE", subjects));
     }
 
     List<OutboxRow> newest(int rowsMax, int pageRowsMax) {
@@ -424,5 +411,23 @@ public class OutboxRepository {
                                 StatementText.read(row.getString("statements")),
                                 row.getString("created_by"),
                                 row.getLong("created_at")));
+    }
+
+    void resume(long id, long now) {
+        resumeWhere(Sql.of("id = ?", id), now);
+    }
+
+    void resumeAllHeld(long now) {
+        resumeWhere(Sql.of("state = 'HELD'"), now);
+    }
+
+    private void resumeWhere(Sql condition, long now) {
+        Sql.of(
+                        "UPDATE outbox SET state = 'WAITING', open_item = ?, resumed_at = ?, changed_at = ? WHERE ?",
+                        NO_SINGLE_ITEM,
+                        now,
+                        now,
+                        condition)
+                .execute(session);
     }
 }

@@ -21,14 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** The rows that one block changes in a read model, collected so that many are written by one statement. */
 final class BlockRows {
     private final ReadModelQueries readModelQueries;
 
     private final RunBuffer runs;
-    private final Session session;
+
     private final ProjectionRepository projectionRepository;
 
     private final BatchQueries batchQueries;
@@ -49,21 +48,16 @@ final class BlockRows {
             ItemEventRepository itemEventRepository,
             ReadModelQueries readModelQueries,
             RunTableRepository runTableRepository,
-            UnitRepository unitRepository,
-            Session session) {
+            UnitRepository unitRepository) {
         this.projectionRepository = projectionRepository;
         this.sums = new SumWriter(projectionRepository, shipmentRepositoryFactory, batchQueries);
         this.batchQueries = batchQueries;
         this.itemEventRepository = itemEventRepository;
         this.unitRepository = unitRepository;
-        this.session = session;
+
         this.readModelQueries = readModelQueries;
 
-        this.runs = new RunBuffer(readModelQueries, runTableRepository, RunTable.READ_MODEL);
-    }
-
-    Session session() {
-        return session;
+        this.runs = runTableRepository.buffer(RunTable.READ_MODEL);
     }
 
     RunBuffer runs() {
@@ -152,7 +146,6 @@ final class BlockRows {
         private final ReadModelQueries readModelQueries;
         private final RunTableRepository runTableRepository;
         private final UnitRepository unitRepository;
-        private final Session session;
 
         @Inject
         Factory(
@@ -162,8 +155,7 @@ final class BlockRows {
                 ItemEventRepository itemEventRepository,
                 ReadModelQueries readModelQueries,
                 RunTableRepository runTableRepository,
-                UnitRepository unitRepository,
-                Session session) {
+                UnitRepository unitRepository) {
             this.projectionRepository = projectionRepository;
             this.shipmentRepositoryFactory = shipmentRepositoryFactory;
             this.batchQueries = batchQueries;
@@ -171,7 +163,6 @@ final class BlockRows {
             this.readModelQueries = readModelQueries;
             this.runTableRepository = runTableRepository;
             this.unitRepository = unitRepository;
-            this.session = session;
         }
 
         BlockRows create() {
@@ -182,8 +173,7 @@ final class BlockRows {
                     itemEventRepository,
                     readModelQueries,
                     runTableRepository,
-                    unitRepository,
-                    session);
+                    unitRepository);
         }
     }
 }

@@ -54,7 +54,6 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Writes those parts of one certified block that an organisation may see into its read model. */
 final class BlockWriter {
@@ -65,7 +64,7 @@ final class BlockWriter {
     private final Visibility slice;
     private final BlockPart block;
     private final BlockRows rows;
-    private final Session session;
+
     private final ProjectionRepository projectionRepository;
     private final CertifiedOwnKey certifiedOwnKey;
     private final PartQueries partQueries;
@@ -77,7 +76,6 @@ final class BlockWriter {
             CertifiedOwnKey certifiedOwnKey,
             PartQueries partQueries,
             UnitRepository unitRepository,
-            Session session,
             ReadModelQueries readModelQueries,
             Visibility slice,
             BlockPart block) {
@@ -85,7 +83,7 @@ final class BlockWriter {
         this.certifiedOwnKey = certifiedOwnKey;
         this.partQueries = partQueries;
         this.unitRepository = unitRepository;
-        this.session = session;
+
         this.readModelQueries = readModelQueries;
 
         this.slice = slice;
@@ -164,8 +162,7 @@ final class BlockWriter {
                 new MovementWriter(journal, new CorrectionWriter(readModelQueries, journal)).write(movement);
             case Packing packing -> new PackingWriter(projectionRepository, journal, rows).write(packing);
             case Building building ->
-                new BuildingWriter(projectionRepository, partQueries, session, readModelQueries, slice, journal)
-                        .write(building);
+                new BuildingWriter(projectionRepository, partQueries, readModelQueries, slice, journal).write(building);
             case Stock stock -> new StockWriter(projectionRepository, partQueries, slice, journal).write(stock);
             case Ownership ownership -> new OwnershipWriter(journal).write(ownership);
             case Recalling recalling -> writeRecalling(recalling, journal);
@@ -366,7 +363,6 @@ final class BlockWriter {
         private final CertifiedOwnKey certifiedOwnKey;
         private final PartQueries partQueries;
         private final UnitRepository unitRepository;
-        private final Session session;
 
         @Inject
         Factory(
@@ -374,14 +370,12 @@ final class BlockWriter {
                 ProjectionRepository projectionRepository,
                 CertifiedOwnKey certifiedOwnKey,
                 PartQueries partQueries,
-                UnitRepository unitRepository,
-                Session session) {
+                UnitRepository unitRepository) {
             this.blockRowsFactory = blockRowsFactory;
             this.projectionRepository = projectionRepository;
             this.certifiedOwnKey = certifiedOwnKey;
             this.partQueries = partQueries;
             this.unitRepository = unitRepository;
-            this.session = session;
         }
 
         BlockWriter create(ReadModelQueries readModelQueries, Visibility slice, BlockPart block) {
@@ -391,7 +385,6 @@ final class BlockWriter {
                     certifiedOwnKey,
                     partQueries,
                     unitRepository,
-                    session,
                     readModelQueries,
                     slice,
                     block);

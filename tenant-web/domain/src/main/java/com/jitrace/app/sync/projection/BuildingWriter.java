@@ -11,7 +11,6 @@ import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Building;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.hibernate.Session;
 
 /**
  * Writes which parts were built into an item or taken out of it. An organisation that may see only one side, the parts or the item, gets the name of
@@ -23,18 +22,17 @@ final class BuildingWriter {
     private final Visibility slice;
     private final Journal journal;
     private final PartQueries genealogy;
-    private final Session session;
+
     private final ProjectionRepository projectionRepository;
 
     BuildingWriter(
             ProjectionRepository projectionRepository,
             PartQueries partQueries,
-            Session session,
             ReadModelQueries readModelQueries,
             Visibility slice,
             Journal journal) {
         this.projectionRepository = projectionRepository;
-        this.session = session;
+
         this.readModelQueries = readModelQueries;
 
         this.slice = slice;
@@ -111,7 +109,7 @@ final class BuildingWriter {
             Run.Span gone = use.parts().and(parts).orElseThrow();
             untold =
                     untold.stream().flatMap(span -> span.without(gone).stream()).toList();
-            use.takeOut(gone, deed).forEach(session::persist);
+            use.takeOut(gone, deed).forEach(projectionRepository::insert);
         }
         untold.forEach(span -> projectionRepository.insert(PartUse.out(ref, span, parentRef, parentIndex, deed)));
     }

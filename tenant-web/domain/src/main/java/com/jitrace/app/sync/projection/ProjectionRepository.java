@@ -38,7 +38,7 @@ import java.util.Set;
 import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
-/** What this package reads from the tables of others. */
+/** Writes the rows of the read model that the projection makes from a block. */
 @Dependent
 public class ProjectionRepository {
     private static final List<String> TABLES = List.of(
@@ -275,7 +275,7 @@ public class ProjectionRepository {
             // without the table's name, so that a brand without an own key keeps its digest
             try (ResultSet rows = statement.executeQuery("SELECT state FROM rm_own_key")) {
                 while (rows.next()) {
-                    digest.update(rows.getString(1).getBytes(StandardCharsets.UTF_8));
+                    digest.update(rows.getString("state").getBytes(StandardCharsets.UTF_8));
                 }
             }
             return HexFormat.of().formatHex(digest.digest());

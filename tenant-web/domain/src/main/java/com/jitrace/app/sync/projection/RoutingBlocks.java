@@ -16,7 +16,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import org.hibernate.Session;
 
 /** Projects new blocks into the control database, and finds the organisations that they concern. */
 @ApplicationScoped
@@ -28,7 +27,6 @@ class RoutingBlocks {
     private final OrganisationActivity activity;
     private final ProjectionProgress progress;
     private final ProjectionBarrier barrier;
-    private final Session session;
     private final BatchOwnerRepository batchOwnerRepository;
     private final BlockAudienceRepository blockAudienceRepository;
     private final BlockRouter.Factory blockRouterFactory;
@@ -44,7 +42,6 @@ class RoutingBlocks {
             OrganisationActivity activity,
             ProjectionProgress progress,
             ProjectionBarrier barrier,
-            Session session,
             BatchOwnerRepository batchOwnerRepository,
             BlockAudienceRepository blockAudienceRepository,
             BlockRouter.Factory blockRouterFactory) {
@@ -53,7 +50,6 @@ class RoutingBlocks {
         this.activity = activity;
         this.progress = progress;
         this.barrier = barrier;
-        this.session = session;
         this.batchOwnerRepository = batchOwnerRepository;
         this.blockAudienceRepository = blockAudienceRepository;
         this.blockRouterFactory = blockRouterFactory;
@@ -102,7 +98,7 @@ class RoutingBlocks {
         long reached = Math.min(head, cursor.routedHeight());
         Map<OrganisationId, BlockAudienceRepository.Share> concerned = blockAudienceRepository.organisations(
                 from, reached, party -> routedElsewhere || receivers.contains(party));
-        activity.noteUse(session, concerned.keySet());
+        activity.noteUse(concerned.keySet());
         return new Routed(reached, concerned);
     }
 }

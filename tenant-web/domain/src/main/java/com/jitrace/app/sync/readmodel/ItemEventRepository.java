@@ -34,20 +34,21 @@ public class ItemEventRepository {
     }
 
     private final Session session;
-    private final ItemQueries itemQueries;
+    private final SimilarRowRepository similarRowRepository;
 
     @Inject
-    ItemEventRepository(Session session, ItemQueries itemQueries) {
+    ItemEventRepository(Session session, SimilarRowRepository similarRowRepository) {
         this.session = session;
-        this.itemQueries = itemQueries;
+        this.similarRowRepository = similarRowRepository;
     }
 
     public void insert(List<ItemEvent> events) {
-        SimilarRows rows = new SimilarRows(itemQueries);
+        SimilarRows rows = new SimilarRows();
         events.forEach(event ->
                 rows.add(commonValues(event), List.of(event.part(), event.first(), event.last(), level(event))));
-        rows.insert(
+        similarRowRepository.insert(
                 "INSERT INTO rm_event (leaf_index, ref, " + DETAILS + ", part, first_index, last_index, span_level)",
+                rows,
                 "");
     }
 
@@ -200,27 +201,35 @@ public class ItemEventRepository {
     }
 
     private static ItemEvent read(ResultSet row) throws SQLException {
-        ItemEvent.Id id = new ItemEvent.Id(row.getLong(1), row.getInt(2));
-        ItemState.Custody custody = new ItemState.Custody(row.getString(15), row.getString(16), row.getString(17));
+        ItemEvent.Id id = new ItemEvent.Id(row.getLong("leaf_index"), row.getInt("part"));
+        ItemState.Custody custody = new ItemState.Custody(
+                row.getString("prior_custodian"), row.getString("prior_addressee"), row.getString("prior_place"));
         return new ItemEvent(
                         id,
-                        row.getString(3),
-                        row.getInt(4),
-                        row.getInt(5),
-                        row.getString(6),
-                        row.getString(7),
-                        row.getString(8))
-                .of(row.getString(9), row.getString(10), row.getString(11))
-                .naming(row.getString(12))
-                .inPlaceOf(row.getString(13))
-                .withDoc(row.getString(27))
+                        row.getString("ref"),
+                        row.getInt("first_index"),
+                        row.getInt("last_index"),
+                        row.getString("act"),
+                        row.getString("author"),
+                        row.getString("to_party"))
+                .of(row.getString("entry"), row.getString("packed_in"), row.getString("via_unit"))
+                .naming(row.getString("owner_key"))
+                .inPlaceOf(row.getString("from_party"))
+                .withDoc(row.getString("doc"))
                 .found(new ItemState(
-                        row.getString(14), custody, row.getString(18), row.getString(19), row.getString(20)))
+                        row.getString("prior_status"),
+                        custody,
+                        row.getString("prior_region"),
+                        row.getString("prior_unit"),
+                        row.getString("prior_lot")))
                 .at(
                         new ItemEvent.Circumstances(
-                                row.getLong(21), row.getString(22), row.getString(23), row.getString(24)),
-                        row.getLong(25),
-                        row.getLong(26));
+                                row.getLong("captured_at"),
+                                row.getString("country"),
+                                row.getString("region"),
+                                row.getString("opening")),
+                        row.getLong("height"),
+                        row.getLong("block_time"));
     }
 
     /** The refs of the organisation's batches of which some item has such a step, newest first. Unlike EXISTS, the subquery cannot become a scan of all steps. */

@@ -5,11 +5,9 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code rm_run} in the open database. */
+/** Finds and counts items by their lot, unit and addressee. */
 @Dependent
 public class ItemQueries {
 
@@ -53,19 +51,41 @@ public class ItemQueries {
                 .texts(session);
     }
 
-    void insertSimilar(String before, String after, List<?> common, List<List<Number>> some) {
-        Sql.of(before + " SELECT ?, n.* FROM ? n" + after, common, table(some)).execute(session);
+    /** The runs that have some of these items and are on their way to these parties. */
+    public List<Run.Span> onTheWayTo(List<String> parties, String ref, Run.Span items) {
+        return Sql.of(
+                        "SELECT first_index, last_index FROM rm_run WHERE ref = ? AND first_index <= ? AND last_index >= ? AND addressee IN (?)",
+                        ref,
+                        items.last(),
+                        items.first(),
+                        parties)
+                .list(session, row -> new Run.Span(row.getInt("first_index"), row.getInt("last_index")));
     }
 
-    void insertOthers(String before, List<List<?>> others, String after) {
-        Sql.insert(session, before, others, after);
+    /** The number of items of the lot whose id is in this column, or NULL. */
+    public static Sql countOfLot(String lotColumn, boolean withSold) {
+        return Sql.of("(SELECT SUM(?) FROM rm_run r WHERE r.lot = " + lotColumn + ")", itemsOfRow(withSold));
     }
 
-    private static Sql table(List<List<Number>> rows) {
-        String columns = IntStream.range(0, rows.getFirst().size())
-                .mapToObj(column -> "n" + column + " BIGINT PATH '$[" + column + "]'")
-                .collect(Collectors.joining(", "));
-        // Java writes lists of whole numbers as JSON does
-        return Sql.of("JSON_TABLE(?, '$[*]' COLUMNS (" + columns + "))", rows.toString());
+    /** The rows {@code lot, total} of all lots. One pass over the runs is faster than a look-up for each lot. */
+    public static Sql totalsOfLots(boolean withSold) {
+        return Sql.of("SELECT lot, SUM(?) AS total FROM rm_run USE INDEX (PRIMARY) GROUP BY lot", itemsOfRow(withSold));
+    }
+
+    /** The condition that the lot whose id is in this column has items in one of these batches. */
+    public static Sql lotHasItemsIn(String lotColumn, List<String> refs) {
+        return Sql.of("EXISTS (SELECT 1 FROM rm_run r WHERE r.lot = " + lotColumn + " AND r.ref IN (?))", refs);
+    }
+
+    /** The lots with a recall in force, for {@code IN (?)}. */
+    public static Sql recalledLots() {
+        return Sql.of("SELECT target FROM rm_recall WHERE scope = 'lot' AND lifted_at = 0");
+    }
+
+    /** How many items of a row of runs count. */
+    private static Sql itemsOfRow(boolean withSold) {
+        return withSold
+                ? Sql.of("last_index - first_index + 1")
+                : Sql.of("IF(status = 'released', ?, NULL)", RunRepository.UNMARKED_ITEMS);
     }
 }

@@ -3,23 +3,16 @@ package com.jitrace.app.sync.readmodel;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.key.KeyRepository;
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.persistence.LockModeType;
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
@@ -28,22 +21,22 @@ import org.hibernate.query.Query;
 /** Queries on the projected rows. They run in the caller's transaction. */
 @ApplicationScoped
 public class ReadModelQueries {
-    /** A query with more subqueries would come near the server's limit of columns. */
-    static final int SPANS_PER_QUERY_MAX = 500;
-
-    private static final int SCATTERED_SPANS_MIN = 16;
-
-    private static final int SPANS_PER_TRIED_ROW = 4;
-
-    record BatchSpan(String ref, Run.Span span) {}
 
     private static final int ROWS_MAX = 500;
+
+    /** For caching {@link #recallsInForce}. */
+    public static final QueryCache.Query<List<RecallFlag>> RECALLS_IN_FORCE = new QueryCache.Query<>("rm_recall");
+
+    /** For caching {@link #authorisations}, or some of them. */
+    public static final QueryCache.Query<List<CertifiedAuthorisation>> AUTHORISATIONS =
+            new QueryCache.Query<>(all -> 1_000 * all.size(), "rm_authorisation");
 
     private final Session session;
     private final KeyRepository keyRepository;
     private final ItemEventRepository itemEventRepository;
     private final RunRepository runRepository;
     private final UnitRepository unitRepository;
+    private final RunTableRepository runTableRepository;
 
     @Inject
     ReadModelQueries(
@@ -51,12 +44,14 @@ public class ReadModelQueries {
             KeyRepository keyRepository,
             ItemEventRepository itemEventRepository,
             RunRepository runRepository,
-            UnitRepository unitRepository) {
+            UnitRepository unitRepository,
+            RunTableRepository runTableRepository) {
         this.session = session;
         this.keyRepository = keyRepository;
         this.itemEventRepository = itemEventRepository;
         this.runRepository = runRepository;
         this.unitRepository = unitRepository;
+        this.runTableRepository = runTableRepository;
     }
 
     public Cursor cursor() {
@@ -144,9 +139,27 @@ public class ReadModelQueries {
         return Sql.of("EXISTS (SELECT 1 FROM rm_authorisation WHERE acts LIKE ?)", Sql.containing(act));
     }
 
+    /** A condition: it knows an authorisation to commission parts without releasing goods, in force or not. */
+    public static Sql anySupplierAuthorisation() {
+        return Sql.of(
+                "EXISTS (SELECT 1 FROM rm_authorisation WHERE acts LIKE '%commission%' AND acts NOT LIKE '%release%')");
+    }
+
+    /** The parties whose authorisation is neither revoked nor over, for {@code IN (?)}. */
+    public static Sql authorisedParties(long now) {
+        return Sql.of("SELECT to_party FROM rm_authorisation WHERE revoked_at = 0 AND until_time >= ?", now);
+    }
+
+    /** Expressions, separated by commas, of which one differs after a block with a step, recall or right. Each is cheap to read. */
+    public static Sql changeMarks() {
+        return Sql.of(
+                "(SELECT MAX(leaf_index) FROM rm_event), (SELECT MAX(GREATEST(leaf_index, lifted_leaf)) FROM rm_recall), ?, (SELECT SUM(granted) FROM rm_licence)",
+                rightsHeight());
+    }
+
     /** The runs of a batch that overlap first…last, ascending. */
     public List<Run> runs(String ref, int first, int last) {
-        return read(RunTable.READ_MODEL, ref, List.of(new Run.Span(first, last))).stream()
+        return runTableRepository.read(RunTable.READ_MODEL, ref, List.of(new Run.Span(first, last))).stream()
                 .filter(run -> run.last() >= first && run.first() <= last)
                 .toList();
     }
@@ -164,7 +177,7 @@ public class ReadModelQueries {
                 SELECT first_index, last_index, status, custodian, addressee, sold_bits FROM rm_run FORCE INDEX (PRIMARY)
                 WHERE ref = ? AND first_index BETWEEN ? AND ? AND ?""",
                 ref,
-                startUpTo(RunTable.READ_MODEL, ref, items.nextSetBit(0)),
+                RunTableRepository.startUpTo(RunTable.READ_MODEL, ref, items.nextSetBit(0)),
                 items.length() - 1,
                 PartQueries.mayOverlap("first_index", "last_index", items));
         query.stream(session, row -> {
@@ -227,7 +240,7 @@ public class ReadModelQueries {
         return Sql.of(
                         "SELECT height, block_time, rights_height, ?"
                                 + " FROM rm_cursor LEFT JOIN rm_run ON ref = ? AND first_index = (SELECT MAX(b.first_index) FROM rm_run b WHERE b.ref = ? AND b.first_index <= ?) WHERE id = ?",
-                        columns(RunTable.READ_MODEL),
+                        RunTableRepository.columns(RunTable.READ_MODEL),
                         ref,
                         ref,
                         index,
@@ -237,7 +250,8 @@ public class ReadModelQueries {
                         row -> new StateAtCursor(
                                 row.getObject("last_index") == null || row.getInt("last_index") < index
                                         ? ItemState.UNTOLD
-                                        : RunTable.READ_MODEL.row(row).stateOf(index),
+                                        : RunTableRepository.storedRun(RunTable.READ_MODEL, row)
+                                                .stateOf(index),
                                 new Cursor(
                                         row.getLong("height"),
                                         row.getLong("block_time"),
@@ -277,20 +291,16 @@ public class ReadModelQueries {
 
     /** The items that one of these parties commissioned or shipped; the spans may overlap. */
     public List<Run.Span> handled(String ref, Run.Span items, Set<String> parties) {
-        return session
-                .createQuery(
+        return session.createQuery(
                         "select distinct e.firstIndex, e.lastIndex from ItemEvent e where e.ref = :ref and e.act in"
                                 + " ('commission', 'ship') and e.author in (:parties) and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first",
-                        Object[].class)
+                        Run.Span.class)
                 .setParameter("ref", ref)
                 .setParameterList("parties", parties)
                 .setParameter("first", items.first())
                 .setParameter("last", items.last())
-                .list()
-                .stream()
-                .map(ends -> new Run.Span((Integer) ends[0], (Integer) ends[1]))
-                .toList();
+                .list();
     }
 
     /** Whether a party holds, held or is the addressee of one of these items. */
@@ -393,137 +403,5 @@ public class ReadModelQueries {
     @Produces
     static FeatureUse useOfShipment() {
         return new FeatureUse(Feature.SHIPMENTS, "SELECT 1 FROM rm_shipment");
-    }
-
-    static Sql columns(RunTable table) {
-        return Sql.of(table.columns);
-    }
-
-    /**
-     * The rows that overlap some spans, and perhaps others near them; in any order, and some twice. Rows never overlap, so the only earlier row that
-     * can reach a span is the last one that begins before it. Batches with few spans, as in a shop's sales, share their queries.
-     *
-     * @param spansByRef each ascending and disjoint
-     */
-    List<StoredRun> read(RunTable table, Map<String, List<Run.Span>> spansByRef) {
-        List<StoredRun> rows = new ArrayList<>();
-        List<BatchSpan> few = new ArrayList<>();
-        spansByRef.forEach((ref, spans) -> {
-            List<BatchSpan> ofBatch =
-                    spans.stream().map(span -> new BatchSpan(ref, span)).toList();
-            if (spans.size() < SCATTERED_SPANS_MIN) {
-                few.addAll(ofBatch);
-            } else {
-                rows.addAll(readByHints(table, ref, ofBatch));
-            }
-        });
-        rows.addAll(select(table, few, some -> starts(table, some), Integer.MAX_VALUE));
-        return rows;
-    }
-
-    /** The runs of those rows for one batch, ascending and each once. A run may go on beyond the rows that were read. */
-    List<Run> read(RunTable table, String ref, List<Run.Span> spans) {
-        return StoredRun.unpack(read(table, Map.of(ref, spans)).stream()
-                .distinct()
-                .sorted(Comparator.comparingInt(row -> row.whole().first()))
-                .toList());
-    }
-
-    /** Where the last run begins that does not begin after this item; 0 if there is none. */
-    static Sql startUpTo(RunTable runTable, String ref, int index) {
-        return Sql.of(
-                "COALESCE((SELECT MAX(b.first_index) FROM " + runTable.table
-                        + " b WHERE b.ref = ? AND b.first_index <= ?), 0)",
-                ref,
-                index);
-    }
-
-    private Collection<StoredRun> readByHints(RunTable table, String ref, List<BatchSpan> spans) {
-        Map<BatchSpan, Integer> hinted = new LinkedHashMap<>();
-        spans.forEach(one -> table.hints.upTo(ref, one.span().first()).ifPresent(start -> hinted.put(one, start)));
-        NavigableMap<Integer, StoredRun> rows = new TreeMap<>();
-        select(
-                        table,
-                        List.copyOf(hinted.keySet()),
-                        some -> some.stream().map(hinted::get).toList(),
-                        Integer.MAX_VALUE)
-                .forEach(row -> rows.put(row.whole().first(), row));
-        List<BatchSpan> missed = spans.stream()
-                .filter(one -> {
-                    int end = one.span().first() + 1;
-                    return rows.subMap(hinted.getOrDefault(one, end), end).isEmpty();
-                })
-                .toList();
-        search(table, ref, missed).forEach(row -> rows.put(row.whole().first(), row));
-        rows.keySet().forEach(start -> table.hints.note(ref, start, true));
-        return rows.values();
-    }
-
-    private List<StoredRun> search(RunTable table, String ref, List<BatchSpan> spans) {
-        Function<List<BatchSpan>, List<?>> starts = some -> starts(table, some);
-        if (spans.size() >= SCATTERED_SPANS_MIN) {
-            // one range is cheaper than a look-up for each span, if it has few runs
-            int rowsMax = spans.size() / SPANS_PER_TRIED_ROW;
-            Run.Span hull = new Run.Span(
-                    spans.getFirst().span().first(), spans.getLast().span().last());
-            List<StoredRun> all = select(table, List.of(new BatchSpan(ref, hull)), starts, rowsMax);
-            if (all.size() < rowsMax) {
-                return all;
-            }
-        }
-        return select(table, spans, starts, Integer.MAX_VALUE);
-    }
-
-    private List<StoredRun> select(
-            RunTable runTable,
-            List<BatchSpan> spans,
-            Function<List<BatchSpan>, List<?>> startsOf,
-            int rowsPerQueryMax) {
-        List<StoredRun> rows = new ArrayList<>();
-        for (int from = 0; from < spans.size(); from += SPANS_PER_QUERY_MAX) {
-            List<BatchSpan> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
-            rows.addAll(Sql.of(
-                            "SELECT " + runTable.columns + " FROM " + runTable.table
-                                    + " FORCE INDEX (PRIMARY) WHERE ? LIMIT ?",
-                            ranges(some, startsOf.apply(some)),
-                            rowsPerQueryMax)
-                    .list(session, runTable::row));
-        }
-        return rows;
-    }
-
-    private static Sql ranges(List<BatchSpan> spans, List<?> starts) {
-        Map<String, List<Sql>> byRef = new LinkedHashMap<>();
-        for (int i = 0; i < spans.size(); i++) {
-            byRef.computeIfAbsent(spans.get(i).ref(), first -> new ArrayList<>())
-                    .add(Sql.of(
-                            "first_index BETWEEN ? AND ?",
-                            starts.get(i),
-                            spans.get(i).span().last()));
-        }
-        return Sql.joined(
-                " OR ",
-                byRef.entrySet().stream()
-                        .map(batch -> Sql.of("ref = ? AND (?)", batch.getKey(), Sql.joined(" OR ", batch.getValue())))
-                        .toList());
-    }
-
-    /** For each span the first index of the last run that begins at or before it, as a number or as a subquery. */
-    private List<?> starts(RunTable table, List<BatchSpan> spans) {
-        List<Sql> subqueries = spans.stream()
-                .map(one -> startUpTo(table, one.ref(), one.span().first()))
-                .toList();
-        if (spans.size() == 1) {
-            return subqueries;
-        }
-        return Sql.of("SELECT ?", Sql.joined(", ", subqueries))
-                .list(session, row -> {
-                    List<Integer> starts = new ArrayList<>();
-                    for (int column = 1; column <= spans.size(); column++) {
-                        starts.add(row.getInt(column));
-                    }
-                    return starts;
-                })
-                .getFirst();
     }
 }

@@ -72,12 +72,12 @@ public final class RunBuffer {
     }
 
     private final RunTable table;
-    private final ReadModelQueries readModelQueries;
+
     private final RunTableRepository runTableRepository;
     private final Map<String, Batch> batches = new TreeMap<>();
 
-    public RunBuffer(ReadModelQueries readModelQueries, RunTableRepository runTableRepository, RunTable table) {
-        this.readModelQueries = readModelQueries;
+    RunBuffer(RunTableRepository runTableRepository, RunTable table) {
+
         this.runTableRepository = runTableRepository;
 
         this.table = table;
@@ -104,7 +104,7 @@ public final class RunBuffer {
                         .map(RunBuffer::withNeighbours)
                         .filter(span -> !batch(ref).has(span))
                         .toList())));
-        for (StoredRun row : readModelQueries.read(table, missing)) {
+        for (StoredRun row : runTableRepository.read(table, missing)) {
             Batch batch = batch(row.ref());
             if (batch.stored.putIfAbsent(row.whole().first(), row) == null) {
                 batch.present.put(row.whole().first(), row);

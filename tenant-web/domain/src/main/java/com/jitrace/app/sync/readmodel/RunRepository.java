@@ -65,7 +65,7 @@ public class RunRepository {
 
     /** The runs of a row with all columns of {@code rm_run}. */
     public static List<ItemRun> runsOf(ResultSet row) throws SQLException {
-        StoredRun stored = RunTable.READ_MODEL.row(row);
+        StoredRun stored = RunTableRepository.storedRun(RunTable.READ_MODEL, row);
         return stored.runs().stream().map(run -> new ItemRun(stored.ref(), run)).toList();
     }
 
@@ -78,11 +78,11 @@ public class RunRepository {
         ItemRun.Joiner joiner = new ItemRun.Joiner(consumer);
         Sql query = Sql.of(
                 "SELECT ? FROM rm_run r WHERE ? ORDER BY r.ref, r.first_index ?",
-                ReadModelQueries.columns(RunTable.READ_MODEL),
+                RunTableRepository.columns(RunTable.READ_MODEL),
                 condition,
                 rowsMax < Integer.MAX_VALUE ? Sql.of("LIMIT ?", rowsMax) : Sql.of(""));
         query.stream(session, row -> {
-            StoredRun stored = RunTable.READ_MODEL.row(row);
+            StoredRun stored = RunTableRepository.storedRun(RunTable.READ_MODEL, row);
             runsOf.apply(stored).forEach(run -> joiner.add(new ItemRun(stored.ref(), run)));
             return true;
         });
@@ -151,5 +151,19 @@ public class RunRepository {
         ItemState.Custody custody =
                 new ItemState.Custody(row.getString("custodian"), row.getString("addressee"), row.getString("place"));
         return new ItemState(row.getString("status"), custody, row.getString("region"), "", "");
+    }
+
+    /** For each batch, the range from the first to the last item that a party holds, has sent or expects. */
+    public List<BatchItems> boundsAt(String party) {
+        return bounds(Sql.of(
+                "r.addressee = '' AND r.custodian = ? OR r.addressee > '' AND (r.custodian = ? OR r.addressee = ?)",
+                party,
+                party,
+                party));
+    }
+
+    /** The items of a group that is not sold. */
+    public List<ItemRun> of(GoodsGroup group) {
+        return unmarkedWhere(ItemQueries.condition(group));
     }
 }

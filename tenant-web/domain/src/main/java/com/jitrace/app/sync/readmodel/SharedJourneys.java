@@ -31,16 +31,16 @@ public class SharedJourneys {
 
     private final ItemEventRepository itemEventRepository;
     private final ItemHistoryQueries itemHistoryQueries;
-    private final ReadModelQueries readModelQueries;
+    private final RunTableRepository runTableRepository;
 
     @Inject
     SharedJourneys(
             ItemEventRepository itemEventRepository,
             ItemHistoryQueries itemHistoryQueries,
-            ReadModelQueries readModelQueries) {
+            RunTableRepository runTableRepository) {
         this.itemEventRepository = itemEventRepository;
         this.itemHistoryQueries = itemHistoryQueries;
-        this.readModelQueries = readModelQueries;
+        this.runTableRepository = runTableRepository;
     }
 
     /**
@@ -116,7 +116,7 @@ public class SharedJourneys {
         events.forEach(event ->
                 journeys.subMap(event.first(), event.last() + 1).values().forEach(journey -> journey.add(event)));
         NavigableMap<Integer, Run> runs = new TreeMap<>();
-        readModelQueries
+        runTableRepository
                 .read(
                         RunTable.READ_MODEL,
                         ref,

@@ -5,6 +5,8 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** SQL about the sums of goods and their shipments, for packages that join them with tables of their own. */
@@ -97,9 +99,9 @@ public class StockQueries {
         return Sql.of("SELECT ref, first_index, last_index FROM rm_event WHERE entry IN (?)", entries);
     }
 
-    /** The rows {@code ref, product_id} of a brand's own batches. */
+    /** The rows {@code ref, product_id, leaf_index} of a brand's own batches. */
     public static Sql productsOfBatches() {
-        return Sql.of("SELECT ref, product_id FROM rm_batch");
+        return Sql.of("SELECT ref, product_id, leaf_index FROM rm_batch");
     }
 
     /** The last time up to this one at which goods became due; 0 if none did. */
@@ -110,5 +112,13 @@ public class StockQueries {
     public long itemsInTrade() {
         return Sql.of("SELECT SUM(items) FROM rm_holding WHERE product_id <> '' AND status IN ('released', 'sold')")
                 .number(session);
+    }
+
+    /** The product's id by the ref of each of a brand's own batches. */
+    public Map<String, String> productsByBatch() {
+        return productsOfBatches()
+                .list(session, row -> Map.entry(row.getString("ref"), row.getString("product_id")))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

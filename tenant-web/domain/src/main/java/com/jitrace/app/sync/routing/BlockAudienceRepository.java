@@ -63,9 +63,9 @@ public class BlockAudienceRepository {
 
     public Parties parties(OrganisationId organisation) {
         List<Map.Entry<String, String>> rows = Sql.of(
-                        "SELECT p.id, COALESCE(b.id, '') FROM party p LEFT JOIN party b ON b.organisation_id = p.tenant_id AND b.tenant_id = p.tenant_id WHERE p.organisation_id = ?",
+                        "SELECT p.id, COALESCE(b.id, '') AS brand FROM party p LEFT JOIN party b ON b.organisation_id = p.tenant_id AND b.tenant_id = p.tenant_id WHERE p.organisation_id = ?",
                         organisation.value())
-                .list(session, row -> Map.entry(row.getString(1), row.getString(2)));
+                .list(session, row -> Map.entry(row.getString("id"), row.getString("brand")));
         return new Parties(
                 rows.stream().map(Map.Entry::getKey).collect(Collectors.toSet()),
                 rows.stream()
@@ -138,7 +138,7 @@ public class BlockAudienceRepository {
         NavigableMap<Long, BitSet> blocks = new TreeMap<>();
         if (!queries.isEmpty()) {
             Sql.joined(" UNION ALL ", queries)
-                    .list(session, row -> Map.entry(row.getLong(1), BitSet.valueOf(row.getBytes(2))))
+                    .list(session, row -> Map.entry(row.getLong("height"), BitSet.valueOf(row.getBytes("entries"))))
                     .forEach(row -> blocks.computeIfAbsent(row.getKey(), first -> new BitSet())
                             .or(row.getValue()));
         }

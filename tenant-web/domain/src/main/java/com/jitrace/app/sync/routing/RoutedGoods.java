@@ -59,7 +59,7 @@ final class RoutedGoods {
         this.shippedUnitRepository = shippedUnitRepository;
 
         this.subjects = subjects;
-        this.runs = new RunBuffer(readModelQueries, runTableRepository, RunTable.ROUTING);
+        this.runs = runTableRepository.buffer(RunTable.ROUTING);
         List<BatchItems> named = block.entries().stream()
                 .flatMap(line -> line.namedItems().stream())
                 .toList();

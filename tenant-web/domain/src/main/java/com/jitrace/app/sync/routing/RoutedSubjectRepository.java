@@ -75,9 +75,9 @@ final class RoutedSubjectRepository {
         if (!unknown.isEmpty()) {
             unknown.forEach(party -> brands.put(party, List.of()));
             Sql.of(
-                            "SELECT p.id, b.id FROM party p JOIN party b ON b.organisation_id = p.tenant_id AND b.tenant_id = p.tenant_id WHERE p.id IN (?)",
+                            "SELECT p.id, b.id AS brand FROM party p JOIN party b ON b.organisation_id = p.tenant_id AND b.tenant_id = p.tenant_id WHERE p.id IN (?)",
                             unknown)
-                    .list(session, row -> Map.entry(row.getString(1), row.getString(2)))
+                    .list(session, row -> Map.entry(row.getString("id"), row.getString("brand")))
                     .forEach(row -> brands.put(row.getKey(), List.of(row.getValue())));
         }
     }

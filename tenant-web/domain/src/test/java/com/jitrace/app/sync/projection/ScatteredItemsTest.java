@@ -124,10 +124,7 @@ class ScatteredItemsTest {
                 spans.add(new Run.Span(i, i));
             }
             DATABASES.inTransaction(ORGANISATION, () -> {
-                RunBuffer runs = new RunBuffer(
-                        APPLICATION.the(ReadModelQueries.class),
-                        APPLICATION.the(RunTableRepository.class),
-                        RunTable.READ_MODEL);
+                RunBuffer runs = APPLICATION.the(RunTableRepository.class).buffer(RunTable.READ_MODEL);
                 runs.preload(REF, spans);
                 spans.forEach(span -> runs.change(REF, span, state -> state.withCustodian(who)));
                 runs.flush();
@@ -149,20 +146,14 @@ class ScatteredItemsTest {
         for (List<Run.Span> held : List.of(asked, List.of(new Run.Span(0, 2_000)))) {
             empty();
             DATABASES.inTransaction(ORGANISATION, () -> {
-                RunBuffer written = new RunBuffer(
-                        APPLICATION.the(ReadModelQueries.class),
-                        APPLICATION.the(RunTableRepository.class),
-                        RunTable.READ_MODEL);
+                RunBuffer written = APPLICATION.the(RunTableRepository.class).buffer(RunTable.READ_MODEL);
                 held.forEach(span -> written.change(
                         "0THER",
                         new Run.Span(Math.max(0, span.first() - 5), span.last()),
                         state -> state.withCustodian(BRAND)));
                 written.flush();
 
-                RunBuffer read = new RunBuffer(
-                        APPLICATION.the(ReadModelQueries.class),
-                        APPLICATION.the(RunTableRepository.class),
-                        RunTable.READ_MODEL);
+                RunBuffer read = APPLICATION.the(RunTableRepository.class).buffer(RunTable.READ_MODEL);
                 read.preload("0THER", asked);
                 return assertThat(asked)
                         .flatMap(span -> read.within("0THER", span))

@@ -27,7 +27,7 @@ class RunQueriesTest {
 
     @Test
     void eachRowKeepsItsValuesWhetherFewOrManyAreLikeIt() {
-        int count = SimilarRows.ROWS_PER_INSERT_MAX + SimilarRows.SIMILAR_ROWS_MIN;
+        int count = SimilarRowRepository.ROWS_PER_INSERT_MAX + SimilarRowRepository.SIMILAR_ROWS_MIN;
         List<Run> first = runs(count, 0, number -> number % 500 == 0 ? SOLD.withLot("few") : SOLD.withUnit("it's ?"));
         assertThat(stored(first)).isEqualTo(first);
 
@@ -100,7 +100,7 @@ class RunQueriesTest {
                             RunTable.READ_MODEL,
                             runs.stream().map(run -> new StoredRun(REF, run)).toList());
             return application
-                    .the(ReadModelQueries.class)
+                    .the(RunTableRepository.class)
                     .read(RunTable.READ_MODEL, REF, List.of(new Run.Span(0, Integer.MAX_VALUE)));
         });
     }

@@ -177,10 +177,7 @@ class RunRepositoryTest {
 
     private static void write(Consumer<RunBuffer> changes) {
         read(() -> {
-            RunBuffer rows = new RunBuffer(
-                    APPLICATION.the(ReadModelQueries.class),
-                    APPLICATION.the(RunTableRepository.class),
-                    RunTable.READ_MODEL);
+            RunBuffer rows = APPLICATION.the(RunTableRepository.class).buffer(RunTable.READ_MODEL);
             changes.accept(rows);
             rows.flush();
             return true;

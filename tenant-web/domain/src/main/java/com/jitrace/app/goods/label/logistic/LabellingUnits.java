@@ -8,7 +8,6 @@ import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,7 +15,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.hibernate.Session;
 
 /** Describes the cases and pallets that the signed-in organisation may see, for their labels and packing lists. */
 @ApplicationScoped
@@ -38,7 +36,6 @@ public class LabellingUnits {
     private final SelectionResolver resolver;
     private final UnitLabelRepository unitLabelRepository;
     private final UnitDescriptions descriptions;
-    private final Session session;
     private final UnitRepository unitRepository;
 
     @Inject
@@ -47,13 +44,11 @@ public class LabellingUnits {
             SelectionResolver resolver,
             UnitLabelRepository unitLabelRepository,
             UnitDescriptions descriptions,
-            Session session,
             UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.resolver = resolver;
         this.unitLabelRepository = unitLabelRepository;
         this.descriptions = descriptions;
-        this.session = session;
         this.unitRepository = unitRepository;
     }
 
@@ -111,21 +106,14 @@ public class LabellingUnits {
     }
 
     private List<String> ids(Cases cases) {
-        Sql wanted = switch (cases) {
-            case Inside inside ->
-                Sql.of(
-                        "u.inside IN (?)",
-                        resolver.unit(unitOfWork.user().organisation(), inside.unit()).stream()
-                                .toList());
-            case OfBatch batch ->
-                Sql.of(
-                        "u.id IN (SELECT r.unit FROM rm_run r JOIN code_batch b ON b.ref = r.ref WHERE b.ref = ?) AND l.sscc IS NOT NULL",
-                        Sql.ascii(batch.ref()));
+        return switch (cases) {
+            case Inside inside -> {
+                List<String> outer = resolver.unit(unitOfWork.user().organisation(), inside.unit()).stream()
+                        .toList();
+                yield read(() -> unitLabelRepository.unitsInside(outer));
+            }
+            case OfBatch batch -> read(() -> unitLabelRepository.labelledUnitsOfOwnBatch(batch.ref()));
         };
-        return read(() -> Sql.of(
-                        "SELECT u.id FROM rm_unit u LEFT JOIN unit_label l ON l.unit_id = u.id WHERE ? ORDER BY l.sscc, u.id",
-                        wanted)
-                .texts(session));
     }
 
     private Optional<LogisticUnit> describe(String unit, Pieces pieces) {

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
@@ -35,11 +36,12 @@ class LaterLotRule implements MovementRule {
         return BlockedGoods.refusals(reads.confirmed(
                 self,
                 () -> Stream.concat(
-                                shareRunQueries.blocked(movement, BlockReason.NOT_RELEASED, "r.status = 'issued'"),
-                                shareRunQueries.blocked(
-                                        movement,
-                                        BlockReason.LOT_RECALLED,
-                                        "r.lot IN (SELECT target FROM rm_recall WHERE scope = 'lot' AND lifted_at = 0)"))
+                                blocked(BlockReason.NOT_RELEASED, shareRunQueries.notReleased(movement.shares())),
+                                blocked(BlockReason.LOT_RECALLED, shareRunQueries.inRecalledLots(movement.shares())))
                         .toList()));
+    }
+
+    private static Stream<BlockedGoods> blocked(BlockReason reason, List<NamedGoods> goods) {
+        return goods.stream().map(some -> BlockedGoods.of(reason, some, ""));
     }
 }

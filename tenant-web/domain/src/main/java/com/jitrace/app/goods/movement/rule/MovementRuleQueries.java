@@ -4,6 +4,10 @@ import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemQueries;
+import com.jitrace.app.sync.readmodel.MovementStepQueries;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -13,33 +17,37 @@ import java.util.Map;
 import java.util.Set;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Reads what the rules of a movement ask about products, lots and the earlier way of goods. */
 @Dependent
 class MovementRuleQueries {
 
     private final Session session;
     private final ShareRunQueries shareRunQueries;
+    private final ReadModelQueries readModelQueries;
+    private final MovementStepQueries movementStepQueries;
 
     @Inject
-    MovementRuleQueries(Session session, ShareRunQueries shareRunQueries) {
+    MovementRuleQueries(
+            Session session,
+            ShareRunQueries shareRunQueries,
+            ReadModelQueries readModelQueries,
+            MovementStepQueries movementStepQueries) {
         this.session = session;
         this.shareRunQueries = shareRunQueries;
+        this.readModelQueries = readModelQueries;
+        this.movementStepQueries = movementStepQueries;
     }
 
     /** Judged in the brand's read model, which has every step. */
     boolean isBack(NamedGoods goods, String sender, String addressee) {
-        if (Sql.of("SELECT COUNT(*) FROM rm_batch WHERE ref = ? AND brand = ?", goods.ref(), addressee)
-                        .number(session)
-                > 0) {
+        if (readModelQueries
+                .batch(goods.ref())
+                .filter(batch -> batch.brand().equals(addressee))
+                .isPresent()) {
             return true;
         }
-        Map<String, Long> firstSteps = Sql.of(
-                        "SELECT author, MIN(leaf_index) FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
-                                + " AND act IN ('commission', 'release', 'receive') GROUP BY author",
-                        goods.ref(),
-                        goods.last(),
-                        goods.first())
-                .sums(session);
+        Map<String, Long> firstSteps =
+                movementStepQueries.firstCustodyByParty(goods.ref(), new Run.Span(goods.first(), goods.last()));
         return firstSteps.getOrDefault(addressee, Long.MAX_VALUE) < firstSteps.getOrDefault(sender, Long.MAX_VALUE);
     }
 
@@ -53,11 +61,11 @@ class MovementRuleQueries {
 
     List<String> pastExpiryDays(Set<String> products, LocalDate day, List<BatchItems> items) {
         return Sql.of(
-                        "SELECT DISTINCT l.expires_on FROM production_lot l WHERE l.product_id IN (?) AND l.expires_on <> '' AND l.expires_on < ?"
-                                + " AND EXISTS (SELECT 1 FROM rm_run r WHERE r.lot = l.id AND r.ref IN (?))",
+                        "SELECT DISTINCT l.expires_on FROM production_lot l WHERE l.product_id IN (?) AND l.expires_on <> '' AND l.expires_on < ? AND ?",
                         products,
                         day.toString(),
-                        items.stream().map(BatchItems::batch).toList())
+                        ItemQueries.lotHasItemsIn(
+                                "l.id", items.stream().map(BatchItems::batch).toList()))
                 .texts(session);
     }
 

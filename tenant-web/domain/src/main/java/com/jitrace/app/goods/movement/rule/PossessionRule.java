@@ -11,7 +11,6 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RunBuffer;
 import com.jitrace.app.sync.readmodel.RunTable;
 import com.jitrace.app.sync.readmodel.RunTableRepository;
@@ -32,18 +31,12 @@ import java.util.stream.Collectors;
 class PossessionRule implements MovementRule {
     private final FreshReads reads;
     private final CodeLookup codeLookup;
-    private final ReadModelQueries readModelQueries;
     private final RunTableRepository runTableRepository;
 
     @Inject
-    PossessionRule(
-            FreshReads reads,
-            CodeLookup codeLookup,
-            ReadModelQueries readModelQueries,
-            RunTableRepository runTableRepository) {
+    PossessionRule(FreshReads reads, CodeLookup codeLookup, RunTableRepository runTableRepository) {
         this.codeLookup = codeLookup;
         this.reads = reads;
-        this.readModelQueries = readModelQueries;
         this.runTableRepository = runTableRepository;
     }
 
@@ -81,7 +74,7 @@ class PossessionRule implements MovementRule {
 
     /** The custodian of a sold item is its seller. */
     private List<BlockedGoods> ofOthers(String party, Pieces named, Set<String> guessable) {
-        RunBuffer certified = new RunBuffer(readModelQueries, runTableRepository, RunTable.READ_MODEL);
+        RunBuffer certified = runTableRepository.buffer(RunTable.READ_MODEL);
         certified.preload(named.items());
         Pieces own = Pieces.of(named.stretches().stream()
                 .flatMap(some -> certified.within(some.ref(), some.span()).stream()

@@ -1,19 +1,16 @@
 package com.jitrace.app.goods.movement.rule;
 
-import com.jitrace.app.goods.movement.Movement;
-import com.jitrace.app.goods.outcome.BlockReason;
-import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.RunRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Finds the items of some shares whose runs in the brand's database fit a condition. */
 @Dependent
@@ -48,7 +45,11 @@ class ShareRunQueries {
                 .toList();
     }
 
-    Stream<BlockedGoods> blocked(Movement movement, BlockReason why, String condition) {
-        return where(movement.shares(), Sql.of(condition)).stream().map(goods -> BlockedGoods.of(why, goods, ""));
+    List<NamedGoods> notReleased(List<BrandShare> shares) {
+        return where(shares, Sql.of("r.status = 'issued'"));
+    }
+
+    List<NamedGoods> inRecalledLots(List<BrandShare> shares) {
+        return where(shares, Sql.of("r.lot IN (?)", ItemQueries.recalledLots()));
     }
 }

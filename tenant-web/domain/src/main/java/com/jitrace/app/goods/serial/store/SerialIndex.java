@@ -255,7 +255,7 @@ public class SerialIndex {
     }
 
     private Set<SerialIndexRepository.Bound> withStatus(List<SerialIndexRepository.Bound> items, String status) {
-        RunBuffer runs = new RunBuffer(readModelQueries, runTableRepository, RunTable.READ_MODEL);
+        RunBuffer runs = runTableRepository.buffer(RunTable.READ_MODEL);
         Function<SerialIndexRepository.Bound, Run.Span> span = one -> new Run.Span(one.index(), one.index());
         items.stream()
                 .collect(Collectors.groupingBy(

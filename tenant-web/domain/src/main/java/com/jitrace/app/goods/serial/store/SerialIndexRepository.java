@@ -109,19 +109,19 @@ public class SerialIndexRepository {
                                     .distinct()
                                     .toList());
             found.addAll(Sql.of(
-                            "SELECT IF(a.with_gtin, a.gtin, ''), i.hash, i.ref, i.item_index, a.product_id, a.guessable, a.state = 'SENT' FROM serial_index i STRAIGHT_JOIN serial_adoption a ON a.ref = i.ref WHERE a.state <> 'GIVEN_UP' AND ?",
+                            "SELECT IF(a.with_gtin, a.gtin, '') AS printed_gtin, i.hash, i.ref, i.item_index, a.product_id, a.guessable, a.state = 'SENT' AS sent FROM serial_index i STRAIGHT_JOIN serial_adoption a ON a.ref = i.ref WHERE a.state <> 'GIVEN_UP' AND ?",
                             wanted)
                     .list(
                             session,
                             row -> new Bound(
                                     new PrintedSerial(
-                                            row.getString(1),
-                                            Objects.requireNonNull(texts.get(IndexEntry.of(row.getBytes(2), 0)))),
-                                    row.getString(3),
-                                    row.getInt(4),
-                                    row.getString(5),
-                                    row.getBoolean(6),
-                                    row.getBoolean(7))));
+                                            row.getString("printed_gtin"),
+                                            Objects.requireNonNull(texts.get(IndexEntry.of(row.getBytes("hash"), 0)))),
+                                    row.getString("ref"),
+                                    row.getInt("item_index"),
+                                    row.getString("product_id"),
+                                    row.getBoolean("guessable"),
+                                    row.getBoolean("sent"))));
         }
         return found.stream().distinct().toList();
     }

@@ -31,4 +31,9 @@ class SerialTextRepository {
                         blocksMax)
                 .list(session, row -> Map.entry(row.getInt("number"), row.getBytes("sealed")));
     }
+
+    void addKeyIfAbsent(byte[] wrappedKey) {
+        Sql.of("INSERT INTO serial_key (id, wrapped_key) VALUES (1, ?) ON DUPLICATE KEY UPDATE id = id", wrappedKey)
+                .execute(session);
+    }
 }

@@ -6,7 +6,6 @@ import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.SerialRow;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.hibernate.Session;
 
 /** Opens the stored texts of serials. Each method works in a session on the brand's database. */
 @ApplicationScoped
@@ -37,22 +35,17 @@ public class SerialTexts {
             .executor(Runnable::run)
             .build();
     private final Keyring keyring;
-    private final Session session;
     private final SerialTextRepository serialTextRepository;
 
     @Inject
-    SerialTexts(Keyring keyring, Session session, SerialTextRepository serialTextRepository) {
+    SerialTexts(Keyring keyring, SerialTextRepository serialTextRepository) {
         this.keyring = keyring;
-        this.session = session;
         this.serialTextRepository = serialTextRepository;
     }
 
     /** Commit it before the secret is read, so that none is cached that is rolled back. */
     public boolean createSecret(OrganisationId brand) {
-        Sql.of(
-                        "INSERT INTO serial_key (id, wrapped_key) VALUES (1, ?) ON DUPLICATE KEY UPDATE id = id",
-                        keyring.wrapSecret(brand, KEY_KIND, "", keyring.newKey()))
-                .execute(session);
+        serialTextRepository.addKeyIfAbsent(keyring.wrapSecret(brand, KEY_KIND, "", keyring.newKey()));
         return true;
     }
 

@@ -1,0 +1,122 @@
+package com.jitrace.app.sync.readmodel;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import org.hibernate.Session;
+
+/** Reads the sums of goods: what each party holds or expects, and what was sold on each day. */
+@Dependent
+public class GoodsSumQueries {
+    /** The table that a cached query over {@link #followedBy} depends on. */
+    public static final String HOLDINGS_TABLE = "rm_holding";
+
+    /** The same for {@link #salesFollowedBy}. */
+    public static final String SALES_TABLE = "rm_sale";
+
+    /** Which items of a product count. */
+    public enum Counted {
+        ALL,
+        /** In stock or on the way. */
+        IN_MARKET
+    }
+
+    /** The last run of a batch's items that are not released, and the number of all such items. */
+    public record UnreleasedItems(String ref, int runFirst, int runLast, long total) {}
+
+    private final Session session;
+
+    @Inject
+    GoodsSumQueries(Session session) {
+        this.session = session;
+    }
+
+    /**
+     * The groups of goods that an organisation follows: its own products anywhere, and others' only while it has or expects them. The rows are
+     * {@code ref, custodian, addressee, place, status, product_id, items, since, due, usual_millis}; only its own goods name their product.
+     */
+    public static Sql followedBy(List<String> ownParties) {
+        return Sql.of(
+                "SELECT ref, custodian, addressee, place, status, product_id, items, since, due, usual_millis FROM rm_holding WHERE ?",
+                isFollowedBy(ownParties));
+    }
+
+    /** The condition for those rows. */
+    public static Sql isFollowedBy(List<String> ownParties) {
+        return Sql.of("(product_id <> '' OR custodian IN (?) OR addressee IN (?))", ownParties, ownParties);
+    }
+
+    /** The rows {@code epoch_day, ref, custodian, place, product_id, items} of the sales of an organisation's own products, and of its own sales. */
+    public static Sql salesFollowedBy(List<String> ownParties) {
+        return Sql.of(
+                "SELECT epoch_day, ref, custodian, place, product_id, items FROM rm_sale WHERE product_id <> '' OR custodian IN (?)",
+                ownParties);
+    }
+
+    /** The rows {@code product_id, total} of all products, read in one pass. */
+    public static Sql totalsOfProducts(Counted counted) {
+        return Sql.of(
+                "SELECT product_id, SUM(items) AS total FROM rm_holding USE INDEX (PRIMARY) WHERE ? GROUP BY product_id",
+                condition(counted));
+    }
+
+    public Map<String, Long> itemsByProduct(List<String> productIds, Counted counted) {
+        return Sql.of(
+                        "SELECT product_id, SUM(items) FROM rm_holding WHERE product_id IN (?) AND ? GROUP BY product_id",
+                        productIds,
+                        condition(counted))
+                .sums(session);
+    }
+
+    private static Sql condition(Counted counted) {
+        return Sql.of(counted == Counted.ALL ? "TRUE" : "status = 'released'");
+    }
+
+    /** Empty for a batch of another brand. */
+    public Map<String, Long> itemsByStatus(String ref) {
+        return Sql.of(
+                        "SELECT status, SUM(items) FROM rm_holding WHERE ref = ? AND product_id <> '' GROUP BY status",
+                        Sql.ascii(ref))
+                .sums(session);
+    }
+
+    /** One for each batch that has such items. */
+    public List<UnreleasedItems> unreleased() {
+        String lastRun =
+                " FROM rm_run r WHERE r.ref = h.ref AND r.status = 'issued' ORDER BY r.first_index DESC LIMIT 1";
+        return Sql.of("SELECT h.ref, COALESCE((SELECT r.first_index" + lastRun
+                        + "), 0) AS run_first, COALESCE((SELECT r.last_index" + lastRun + "), 0) AS run_last,"
+                        + " SUM(h.items) AS total FROM rm_holding h WHERE h.status = 'issued' GROUP BY h.ref")
+                .list(session, UnreleasedItems.class);
+    }
+
+    public boolean isFollowed(String ref, List<String> ownParties) {
+        return !Sql.of("SELECT ref FROM (?) h WHERE ref = ? LIMIT 1", followedBy(ownParties), ref)
+                .texts(session)
+                .isEmpty();
+    }
+
+    /** The batches of other brands of which an organisation has or expects goods. */
+    public List<String> batchesOfOtherBrands(List<String> ownParties) {
+        return Sql.of("SELECT DISTINCT ref FROM (?) h WHERE product_id = ''", followedBy(ownParties))
+                .texts(session);
+    }
+
+    /** The places of all goods. It reads one entry of an index for each. */
+    public List<String> places() {
+        return Sql.of("SELECT DISTINCT place FROM rm_holding").texts(session);
+    }
+
+    /** The parties to which goods are on their way, and perhaps "". It reads one entry of an index for each. */
+    public List<String> addressees() {
+        return Sql.of("SELECT DISTINCT addressee FROM rm_holding").texts(session);
+    }
+
+    /** How long the way of these goods usually takes; 0 if that is not known. */
+    public long usualTransitMillis(GoodsGroup group) {
+        return Sql.of("SELECT MAX(usual_millis) FROM rm_holding WHERE ?", ItemQueries.condition(group))
+                .number(session);
+    }
+}

@@ -1,0 +1,117 @@
+package com.jitrace.app.sync.readmodel;
+
+import com.jitrace.app.organisation.tenancy.Sql;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.hibernate.Session;
+
+/** Finds the recorded steps by which goods have moved, for the rules and papers of further movements. */
+@Dependent
+public class MovementStepQueries {
+    public record Return(String ref, int firstIndex, int lastIndex, long capturedAt) {}
+
+    /** What one entry did with items of a batch. */
+    public record MovedBatch(
+            long blockTime,
+            String act,
+            String author,
+            String toParty,
+            String ref,
+            String region,
+            long items,
+            long leafIndex) {}
+
+    private final Session session;
+
+    @Inject
+    MovementStepQueries(Session session) {
+        this.session = session;
+    }
+
+    /** The batches of which an entry has moved items, as rows with the column {@code ref}. */
+    public static Sql batchesOfEntry(String entry) {
+        return Sql.of("SELECT ref FROM rm_event WHERE entry = ?", entry);
+    }
+
+    public List<ItemEvent> ofEntries(Set<String> entries) {
+        return entries.isEmpty()
+                ? List.of()
+                : session.createQuery("from ItemEvent e where e.entry in (:entries)", ItemEvent.class)
+                        .setParameterList("entries", entries)
+                        .list();
+    }
+
+    /** The steps after a log index that can end a shipment of some of these items. */
+    public List<ItemEvent> endingShipments(String ref, Run.Span items, long afterLeaf) {
+        return session.createQuery(
+                        "from ItemEvent e where e.ref = :ref and e.firstIndex <= :last and e.lastIndex >= :first"
+                                + " and e.id.leafIndex > :leaf and e.act in ('receive', 'correct', 'cancel', 'destroy')",
+                        ItemEvent.class)
+                .setParameter("ref", ref)
+                .setParameter("first", items.first())
+                .setParameter("last", items.last())
+                .setParameter("leaf", afterLeaf)
+                .list();
+    }
+
+    /** The items of these parties' receipts since a time, if a receipt has some of the given items. */
+    public List<Run.Span> receivedBy(List<String> parties, String ref, Run.Span items, long since) {
+        return Sql.of(
+                        "SELECT first_index, last_index FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
+                                + " AND act = 'receive' AND author IN (?) AND block_time >= ?",
+                        ref,
+                        items.last(),
+                        items.first(),
+                        parties,
+                        since)
+                .list(session, row -> new Run.Span(row.getInt("first_index"), row.getInt("last_index")));
+    }
+
+    public List<Return> returnsCapturedAfter(Set<String> refs, long time) {
+        return Sql.of(
+                        "SELECT ref, first_index, last_index, captured_at FROM rm_event WHERE ref IN (?) AND act = 'return' AND captured_at > ?",
+                        refs,
+                        time)
+                .list(session, Return.class);
+    }
+
+    /** For each party that has had some of these items, the log index at which it first got one. */
+    public Map<String, Long> firstCustodyByParty(String ref, Run.Span items) {
+        return Sql.of(
+                        "SELECT author, MIN(leaf_index) FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
+                                + " AND act IN ('commission', 'release', 'receive') GROUP BY author",
+                        ref,
+                        items.last(),
+                        items.first())
+                .sums(session);
+    }
+
+    /** The indices of those items that a buyer has registered and not given up. */
+    public List<Integer> ownedAmong(String ref, Run.Span items) {
+        return Sql.of(
+                        "SELECT first_index FROM rm_event WHERE ref = ? AND act IN ('claim', 'renounce', 'void') AND first_index BETWEEN ? AND ?"
+                                + " GROUP BY first_index HAVING SUM(act = 'claim') > SUM(act <> 'claim')",
+                        ref,
+                        items.first(),
+                        items.last())
+                .list(session, row -> row.getInt("first_index"));
+    }
+
+    /** Newest first. */
+    public List<MovedBatch> newest(int rowsMax) {
+        List<Long> leaves = Sql.of(
+                        "SELECT leaf_index FROM rm_event WHERE part = 0 AND (from_party = '' OR to_party <> author) ORDER BY leaf_index DESC LIMIT ?",
+                        rowsMax)
+                .list(session, row -> row.getLong("leaf_index"));
+        return Sql.of(
+                        "SELECT block_time, act, author, to_party, ref, region, SUM(last_index - first_index + 1) AS items, leaf_index FROM rm_event"
+                                + " WHERE leaf_index IN (?) GROUP BY leaf_index, block_time, act, author, to_party, ref, region"
+                                + " ORDER BY leaf_index DESC, ref LIMIT ?",
+                        leaves,
+                        rowsMax)
+                .list(session, MovedBatch.class);
+    }
+}
