@@ -3,7 +3,7 @@ import {hex, sha} from '/static/verifier.js';
 import {look, product, warnings} from '../owned.js';
 import {ask, expecting} from '../server.js';
 import {answer, card, filePicker, language, say, text} from '../ui.js';
-import {backingNote} from './dispute.js';
+import {backingNote} from './dispute-form.js';
 
 const FILE_BYTES_MAX = 20 << 20;
 

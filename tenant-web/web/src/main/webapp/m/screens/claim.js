@@ -1,19 +1,13 @@
 /* "I bought this": the hidden code or the receipt, the place if no shop recorded the sale, the key. */
-import { hiddenCode, moment } from '../keys.js';
 import { amend, confirmed, isMine, kept, list, look, product, warnings } from '../owned.js';
 import { placeForm } from '../place.js';
 import { scanner } from '../scanner.js';
 import { about } from '../server.js';
 import { answer, aside, button, card, codeField, day, field, fold, form, h, language, link, Refusal, say, text } from '../ui.js';
-import { backingNote, disputeForm } from './dispute.js';
+import { backingNote, disputeForm } from './dispute-form.js';
 import { earlierKeyOffer, ownSecret } from './first-key.js';
+import { hiddenOrRefuse } from './hidden-code.js';
 import { sheetOffer } from './sheet.js';
-
-export function hiddenOrRefuse(typed) {
-  const inner = hiddenCode(typed.match(/\/h\/\w{20}(\w{13})/)?.[1] ?? typed);
-  if (!inner) throw new Refusal('MISTYPED');
-  return inner;
-}
 
 export const waiting = screen => screen.show(answer('blue', say('waiting')), link('items', '#items', '.plain'));
 

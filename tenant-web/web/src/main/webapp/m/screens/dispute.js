@@ -1,16 +1,11 @@
 /* "I bought this new": the buyer asks the brand to decide, and the holder of a disputed registration answers. */
-import { amend, isMine, kept, list, look, product, signed } from '../owned.js';
+import { amend, isMine, kept, look, product, signed } from '../owned.js';
 import { about, expecting } from '../server.js';
-import { answer, aside, button, card, codeField, day, field, form, h, link, say, text } from '../ui.js';
-import { confirmPurchase, hiddenOrRefuse, yours } from './claim.js';
-import { earlierKeyOffer, ownSecret } from './first-key.js';
+import { answer, aside, button, card, day, form, link, say, text } from '../ui.js';
+import { confirmPurchase, yours } from './claim.js';
+import { disputeForm, wordsField } from './dispute-form.js';
+import { earlierKeyOffer } from './first-key.js';
 import { sheetOffer } from './sheet.js';
-
-const WORDS_CHARACTERS_MAX = 1000;
-const wordsField = () => field('words', { maxlength: WORDS_CHARACTERS_MAX, rows: 4 }, 'textarea');
-
-export const backingNote = view =>
-  view.owner?.backing ? h('p.small', { 'data-testid': 'backing' }, say('backing.' + view.owner.backing)) : null;
 
 const notice = ({ brand, dispute: { voidableFrom } }, ...more) =>
   answer(
@@ -22,22 +17,6 @@ const notice = ({ brand, dispute: { voidableFrom } }, ...more) =>
 
 /** For the holder of the registration. */
 export const disputeNote = view => (view.dispute ? notice(view, link('dispute.answer', '#dispute/' + view.code)) : null);
-
-/** @param known the hidden code, if the buyer has typed it already */
-export function disputeForm(screen, view, known) {
-  async function send(data) {
-    const inner = known || hiddenOrRefuse(data.get('inner'));
-    if (!known) await about(view.code, 'claims/checks', { inner });
-    await about(view.code, 'disputes', { inner, k: (await list(await ownSecret(), view)).k, words: data.get('words') });
-    screen.go('#dispute/' + view.code);
-  }
-  return card(
-    'dispute.ask',
-    product(view),
-    text('dispute.ask.' + (view.owner?.backing || 'free'), view.brand),
-    form('dispute.go', send, [!known && codeField('inner'), wordsField()]),
-  );
-}
 
 function holder(screen, view) {
   async function send(data) {

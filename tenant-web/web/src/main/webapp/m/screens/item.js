@@ -6,7 +6,8 @@ import { expecting, unreachable } from '../server.js';
 import { awaited, chips, isTakerReady } from '../standing.js';
 import { read } from '../store.js';
 import { answer, aside, button, card, day, fold, h, language, link, minute, pause, save, say, text } from '../ui.js';
-import { backingNote, disputeNote } from './dispute.js';
+import { disputeNote } from './dispute.js';
+import { backingNote } from './dispute-form.js';
 
 const PUBLISHED_MILLIS = 1500;
 

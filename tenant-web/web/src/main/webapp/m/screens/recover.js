@@ -4,7 +4,8 @@ import {itemKey, moment} from '../keys.js';
 import {amend, confirmed, isMine, kept, list, look, product} from '../owned.js';
 import {about, expecting} from '../server.js';
 import {answer, button, card, codeField, day, field, form, h, Refusal, say, text} from '../ui.js';
-import {hiddenOrRefuse, waiting, yours} from './claim.js';
+import {waiting, yours} from './claim.js';
+import {hiddenOrRefuse} from './hidden-code.js';
 import {earlierKeyOffer, ownSecret} from './first-key.js';
 import {sheetOffer} from './sheet.js';
 

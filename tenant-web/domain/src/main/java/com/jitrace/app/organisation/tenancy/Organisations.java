@@ -172,9 +172,9 @@ public class Organisations {
     /** Whose share of threads and storage the organisation uses: its own, unless it is a partner. Empty until a brand has asked for that partner. */
     public Optional<OrganisationId> payingBrand(OrganisationId organisation) {
         Sql query = Sql.of(
-                "SELECT COALESCE(paying_brand, id) FROM organisation WHERE id = ? AND (kind <> 'PARTNER' OR paying_brand IS NOT NULL)",
+                "SELECT COALESCE(paying_brand, id) AS payer FROM organisation WHERE id = ? AND (kind <> 'PARTNER' OR paying_brand IS NOT NULL)",
                 organisation.value());
-        return databases.readControl(session -> query.first(session, row -> new OrganisationId(row.getString(1))));
+        return databases.readControl(session -> query.first(session, row -> new OrganisationId(row.getString("payer"))));
     }
 
     /** The party as which an organisation acts for a brand, if it has one within the scope. */

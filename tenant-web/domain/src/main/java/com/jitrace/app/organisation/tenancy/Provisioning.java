@@ -143,7 +143,7 @@ public class Provisioning {
             query.setString(1, poolUser);
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
-                    hosts.add(rows.getString(1));
+                    hosts.add(rows.getString("host"));
                 }
             }
         }

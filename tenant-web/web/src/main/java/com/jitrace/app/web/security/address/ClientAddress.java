@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security.address;
 
-import com.jitrace.app.web.security.SecurityFilter;
+
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.InetAddress;
 import java.util.Collections;
@@ -22,7 +22,7 @@ public final class ClientAddress {
 
     private ClientAddress() {}
 
-    /** {@link SecurityFilter} finds the address out before anything else sees the request. */
+    /** The security filter finds the address out before anything else sees the request. */
     public static void find(HttpServletRequest request, TrustedProxies proxies) {
         String address = peer(request)
                 .map(peer -> proxies.client(peer, lines(request, "Forwarded"), lines(request, "X-Forwarded-For"))
