@@ -32,7 +32,7 @@ public record SightingRepository(
 
     static final String LOT = "product_id, lot, IF(lot = '', ref, '')";
 
-    private static final String ITEMS = "COUNT(DISTINCT ref, item_index) AS checked";
+    private static final String ITEMS = "COUNT(DISTINCT ref, item_index)";
 
     /**
      * @param times pairs of item and place

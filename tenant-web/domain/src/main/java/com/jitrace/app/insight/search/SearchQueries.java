@@ -151,12 +151,9 @@ public class SearchQueries {
     }
 
     private List<Hit> orders(SearchText text) {
-        return read(() -> Sql.of(
-                                "SELECT ref FROM rm_holding WHERE ref = ? AND ? LIMIT 1",
-                                text.ref(),
-                                goodsNameQueries.followed())
-                        .texts(session))
-                .stream()
+        Sql query = Sql.of(
+                "SELECT ref FROM rm_holding WHERE ref = ? AND ? LIMIT 1", text.ref(), goodsNameQueries.followed());
+        return read(() -> query.texts(session)).stream()
                 .map(ref -> new Hit(Hit.Kind.ORDER, ref, ref, product(ref), false))
                 .toList();
     }
@@ -186,11 +183,11 @@ public class SearchQueries {
         if (!own.isEmpty()) {
             return own;
         }
-        List<String> refs = read(() -> Sql.of(
-                        "SELECT DISTINCT ref FROM rm_holding WHERE ? AND ?",
-                        goodsNameQueries.followed(),
-                        goodsNameQueries.batches(text, ""))
-                .texts(session));
+        Sql query = Sql.of(
+                "SELECT DISTINCT ref FROM rm_holding WHERE ? AND ?",
+                goodsNameQueries.followed(),
+                goodsNameQueries.batches(text, ""));
+        List<String> refs = read(() -> query.texts(session));
         return goodsNameQueries.products(refs).values().stream()
                 .distinct()
                 .sorted(Comparator.comparing(GoodsNameQueries.BatchProduct::name))

@@ -30,10 +30,8 @@ record GoodsOrder(ListQuery query, Databases databases, OrganisationId self, Goo
 
     /** The names of their products are in the brands' databases. */
     List<String> batchesOfOthersByName(Session session) {
-        List<String> refs = databases.inTransaction(
-                self,
-                () -> Sql.of("SELECT DISTINCT ref FROM rm_holding WHERE product_id = '' AND ?", names.followed())
-                        .texts(session));
+        Sql query = Sql.of("SELECT DISTINCT ref FROM rm_holding WHERE product_id = '' AND ?", names.followed());
+        List<String> refs = databases.inTransaction(self, () -> query.texts(session));
         return byName(names.products(refs), GoodsNameQueries.BatchProduct::name);
     }
 

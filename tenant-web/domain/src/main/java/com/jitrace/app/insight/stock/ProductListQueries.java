@@ -153,10 +153,9 @@ public class ProductListQueries {
 
     /** By the order, for those that have such items. */
     public Map<String, Unreleased> unreleased() {
-        String last =
-                " FROM rm_run r WHERE r.ref = h.ref AND r.status = 'issued' ORDER BY r.first_index DESC LIMIT 1) AS first AS last";
-        Sql query = Sql.of("SELECT h.ref, (SELECT r.first_index" + last + ", (SELECT r.last_index" + last
-                + ", SUM(h.items) AS others FROM rm_holding h WHERE h.status = 'issued' GROUP BY h.ref");
+        String last = " FROM rm_run r WHERE r.ref = h.ref AND r.status = 'issued' ORDER BY r.first_index DESC LIMIT 1)";
+        Sql query = Sql.of("SELECT h.ref, (SELECT r.first_index" + last + " AS first, (SELECT r.last_index" + last
+                + " AS last, SUM(h.items) AS others FROM rm_holding h WHERE h.status = 'issued' GROUP BY h.ref");
         return read(() -> query.list(
                         session,
                         row -> Map.entry(

@@ -29,7 +29,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -222,24 +221,13 @@ public class ProjectionRepository {
                 " ON DUPLICATE KEY UPDATE items = items + VALUES(items), since = GREATEST(since, VALUES(since))");
     }
 
-    void deleteEmptyHoldings(
-            Map<GoodsGroup, SumWriter.Flow> flows, List<List<?>> rows, Map<String, String> products, long blockTime) {
-        List<Sql> emptied = new ArrayList<>();
-        flows.forEach((group, flow) -> {
-            rows.add(List.of(
-                    group.ref(),
-                    group.custodian(),
-                    group.addressee(),
-                    group.place(),
-                    group.status(),
-                    products.getOrDefault(group.ref(), ""),
-                    flow.joined - flow.left,
-                    flow.joined > 0 ? blockTime : 0));
-            if (flow.left > 0) {
-                emptied.add(Sql.of("? AND items <= 0", ItemQueries.condition(group)));
-            }
-        });
-        Sql.delete(session, "rm_holding", emptied);
+    void deleteEmptyHoldings(List<GoodsGroup> groups) {
+        Sql.delete(
+                session,
+                "rm_holding",
+                groups.stream()
+                        .map(group -> Sql.of("? AND items <= 0", ItemQueries.condition(group)))
+                        .toList());
     }
 
     void addSales(List<List<?>> rows) {

@@ -16,9 +16,9 @@ final class SumWriter {
     private record SaleDay(long epochDay, GoodsGroup sold) {}
 
     /** What the block did to one group. */
-    static final class Flow {
-        int joined;
-        int left;
+    private static final class Flow {
+        private int joined;
+        private int left;
         private boolean arrived;
     }
 
@@ -76,8 +76,23 @@ final class SumWriter {
     private void writeHoldings(Map<String, String> products, long blockTime) {
         List<List<?>> rows = new ArrayList<>();
 
+        List<GoodsGroup> emptied = new ArrayList<>();
+        flows.forEach((group, flow) -> {
+            rows.add(List.of(
+                    group.ref(),
+                    group.custodian(),
+                    group.addressee(),
+                    group.place(),
+                    group.status(),
+                    products.getOrDefault(group.ref(), ""),
+                    flow.joined - flow.left,
+                    flow.joined > 0 ? blockTime : 0));
+            if (flow.left > 0) {
+                emptied.add(group);
+            }
+        });
         projectionRepository.addHoldings(rows);
-        projectionRepository.deleteEmptyHoldings(flows, rows, products, blockTime);
+        projectionRepository.deleteEmptyHoldings(emptied);
     }
 
     private void writeSales(Map<String, String> products) {
