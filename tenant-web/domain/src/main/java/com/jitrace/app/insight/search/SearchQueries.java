@@ -187,11 +187,11 @@ public class SearchQueries {
         if (!own.isEmpty()) {
             return own;
         }
-        List<String> refs = read(() -> Sql.of(
-                        "SELECT DISTINCT ref FROM ? WHERE ?",
-                        goodsNameQueries.followedGoods(),
-                        goodsNameQueries.batches(text, ""))
-                .texts(session));
+        Sql query = Sql.of(
+                "SELECT DISTINCT ref FROM ? WHERE ?",
+                goodsNameQueries.followedGoods(),
+                goodsNameQueries.batches(text, ""));
+        List<String> refs = read(() -> query.texts(session));
         return goodsNameQueries.products(refs).values().stream()
                 .distinct()
                 .sorted(Comparator.comparing(GoodsNameQueries.BatchProduct::name))

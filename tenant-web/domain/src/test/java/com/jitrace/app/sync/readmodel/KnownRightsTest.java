@@ -24,7 +24,8 @@ class KnownRightsTest {
                     bean(KeyRepository.class),
                     bean(ItemEventRepository.class),
                     bean(RunRepository.class),
-                    bean(UnitRepository.class));
+                    bean(UnitRepository.class),
+                    bean(RunTableRepository.class));
         }
 
         private static <T> T bean(Class<T> type) {
