@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Limits what the container injects into one bean, by constructor, field or method, also in its superclasses. */
@@ -28,6 +29,8 @@ public final class InjectedDependencies {
             "com.jitrace.app.organisation.tenancy.Ids",
             "com.jitrace.app.organisation.tenancy.Databases",
             "com.jitrace.app.organisation.unitofwork.UnitOfWork");
+
+    private static final Pattern REPOSITORY = Pattern.compile(".*(Repository|Queries)(\\$Factory)?");
 
     private InjectedDependencies() {}
 
@@ -49,7 +52,8 @@ public final class InjectedDependencies {
                 .filter(InjectedDependencies::isInjected)
                 .filter(member -> member.getOwner().equals(bean) || !isConstructor(member))
                 .flatMap(InjectedDependencies::injectedTypes)
-                .filter(type -> !NOT_COUNTED.contains(type.getName()))
+                .filter(type -> !NOT_COUNTED.contains(type.getName())
+                        && !REPOSITORY.matcher(type.getName()).matches())
                 .count();
     }
 

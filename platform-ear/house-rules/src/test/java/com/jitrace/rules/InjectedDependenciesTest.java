@@ -17,7 +17,8 @@ class InjectedDependenciesTest {
             package p;
             import jakarta.inject.Inject;
             class Base { @Inject String inherited; Base() {} @Inject Base(int notCalled) {} }
-            class Five { String notInjected; @Inject Five(int a, int b, int c, int d, int e, java.time.Clock notCounted) {} }
+            class Five { String notInjected; @Inject Five(int a, int b, int c, int d, int e, java.time.Clock notCounted, LotRepository neither) {} }
+            class LotRepository {}
             class Seven extends Base {
                 @Inject String field;
                 @jakarta.ejb.EJB String bean;

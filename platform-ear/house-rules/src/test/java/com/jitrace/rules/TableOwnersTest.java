@@ -11,47 +11,40 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TableOwnersTest {
-    private static final String OWNERS = "lots: lot\nsync.*: rm_run";
-
     @TempDir
     Path folder;
 
     @BeforeEach
-    void writeSources() throws IOException {
-        write("V1.sql", "CREATE TABLE lot (id INT); CREATE TABLE rm_run (id INT);");
-        write("lots/Lots.java", "String query = \"SELECT 1 FROM lot l, rm_run r\";");
-        write("sync/model/Runs.java", "@Table(name = \"rm_run\") String word = \"a lot\";");
+    void declareTables() throws IOException {
+        write("goods/lot/LotTables.java", "DatabaseTable.ofOrganisation(\"lot\")");
+        write("sync/model/ModelTables.java", "DatabaseTable.ofOrganisation(\"rm_run\")");
     }
 
     @Test
-    void aForeignTableNeedsAnException() throws IOException {
-        assertThat(violations(OWNERS, "")).containsExactly("lots names the table rm_run: move the query to its owner");
-        assertThat(violations(OWNERS, "# old\nlots: rm_run")).isEmpty();
-    }
+    void onlySyncNamesTheReadModel() throws IOException {
+        write("sync/projection/Runs.java", "String query = \"SELECT 1 FROM rm_run\";");
+        write("goods/lot/Lots.java", "String query = \"SELECT 1 FROM lot l, rm_run r\";");
+        write("insight/Cache.java", "new Query(\"rm_run\")");
 
-    @Test
-    void anExceptionThatIsNotNeededMustGo() throws IOException {
-        assertThat(violations(OWNERS, "lots: rm_run\nsync.model: lot"))
-                .containsExactly("exceptions.txt: delete lot from the line of sync.model");
-    }
-
-    @Test
-    void eachTableHasExactlyOneOwner() throws IOException {
-        assertThat(violations("lots: rm_run gone\nsync.*: rm_run", "lots: lot"))
+        assertThat(TableOwners.violations(List.of(folder)))
                 .containsExactly(
-                        "owners.txt: delete gone from the line of lots",
-                        "owners.txt: give lot exactly one owner",
-                        "owners.txt: give rm_run exactly one owner");
+                        "goods.lot names rm_run: ask a query class of sync",
+                        "insight names rm_run: ask a query class of sync");
     }
 
-    private List<String> violations(String owners, String exceptions) throws IOException {
-        return TableOwners.violations(
-                folder, List.of(folder), write("owners.txt", owners), write("exceptions.txt", exceptions));
+    @Test
+    void anotherAreaMayReadATableButNotChangeIt() throws IOException {
+        write("goods/code/Codes.java", "String change = \"UPDATE lot SET label = ''\";");
+        write("insight/Lists.java", "String query = \"SELECT 1 FROM lot FOR UPDATE\";");
+        write("supply/Parts.java", "String change = \"DELETE FROM lot\";");
+
+        assertThat(TableOwners.violations(List.of(folder)))
+                .containsExactly("supply changes lot: call a repository of goods.lot");
     }
 
-    private Path write(String name, String text) throws IOException {
+    private void write(String name, String text) throws IOException {
         Path file = folder.resolve(name);
         Files.createDirectories(file.getParent());
-        return Files.writeString(file, text);
+        Files.writeString(file, text);
     }
 }

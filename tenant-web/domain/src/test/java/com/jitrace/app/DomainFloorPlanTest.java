@@ -27,14 +27,9 @@ class DomainFloorPlanTest {
     }
 
     @Test
-    void onlyItsOwnerNamesATable() throws IOException {
-        assertThat(TableOwners.violations(
-                        Path.of("../../sql/src/main/resources/db"),
-                        List.of(
-                                Path.of("src/main/java/com/jitrace/app"),
-                                Path.of("../web/src/main/java/com/jitrace/app")),
-                        Path.of("src/test/resources/table-owners.txt"),
-                        Path.of("src/test/resources/foreign-tables.txt")))
+    void onlySyncNamesTheReadModelAndOnlyItsOwnersAreaChangesATable() throws IOException {
+        assertThat(TableOwners.violations(List.of(
+                        Path.of("src/main/java/com/jitrace/app"), Path.of("../web/src/main/java/com/jitrace/app"))))
                 .isEmpty();
     }
 }

@@ -14,10 +14,13 @@ import jakarta.persistence.LockModeType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.LockMode;
 import org.hibernate.SharedSessionContract;
 import org.junit.jupiter.api.Test;
@@ -26,7 +29,10 @@ import org.junit.jupiter.api.Test;
 class DataAccessTest {
     private static final JavaClasses BUILT =
             CompiledClasses.in(CompiledClasses.FOLDER, Path.of("../domain").resolve(CompiledClasses.FOLDER));
-    private static final Path OLDER_CLASSES = Path.of("src/test/resources/direct-sql.txt");
+    private static final Pattern BY_POSITION = Pattern.compile(
+            "\\.get(String|Long|Int|Boolean|Bytes|Double|Object|BigDecimal)\\(\\d+[,)]|Object\\[]\\.class");
+
+    private static final Pattern NAMES_ROWS = Pattern.compile("\\b(Sql|ResultSet|Session)\\b");
 
     /** What repositories are built from. */
     private static final Set<String> DATABASE_PACKAGES = Set.of(
@@ -35,22 +41,33 @@ class DataAccessTest {
             "com.jitrace.app.organisation.listing");
 
     @Test
-    void onlyRepositoriesAndQueryClassesUseSqlOrASession() throws IOException {
+    void onlyRepositoriesAndQueryClassesUseSqlOrASession() {
         Set<String> users = BUILT.stream()
                 .filter(type -> !DATABASE_PACKAGES.contains(type.getPackageName()) && !isRepository(type))
                 .filter(DataAccessTest::usesSqlOrASession)
                 .map(DataAccessTest::outermostName)
                 .collect(Collectors.toCollection(TreeSet::new));
-        List<String> older = Files.readAllLines(OLDER_CLASSES).stream()
-                .filter(line -> !line.startsWith("#"))
-                .toList();
 
-        assertThat(users.stream().filter(name -> !older.contains(name)))
-                .as("move their queries to a …Repository or …Queries")
-                .isEmpty();
-        assertThat(older.stream().filter(name -> !users.contains(name)))
-                .as("delete these lines of %s", OLDER_CLASSES)
-                .isEmpty();
+        assertThat(users).as("move their queries to a …Repository or …Queries").isEmpty();
+    }
+
+    /** Loops over many columns compute their index. {@link Sql} itself reads results of one or two columns, whatever their names. */
+    @Test
+    void noColumnIsReadByItsPosition() throws IOException {
+        List<Path> readers = new ArrayList<>();
+        for (Path root : List.of(Path.of("src/main/java"), Path.of("../domain/src/main/java"))) {
+            try (Stream<Path> files = Files.walk(root)) {
+                for (Path file : files.filter(one -> one.toString().endsWith(".java") && !one.endsWith("Sql.java"))
+                        .toList()) {
+                    String source = Files.readString(file);
+                    if (NAMES_ROWS.matcher(source).find()
+                            && BY_POSITION.matcher(source).find()) {
+                        readers.add(file.getFileName());
+                    }
+                }
+            }
+        }
+        assertThat(readers).as("read rows as records, or columns by name").isEmpty();
     }
 
     @Test

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -28,7 +29,7 @@ public class EndingOrganisation {
     private final SecurityLog log;
     private final CurrentUser user;
     private final Clock clock;
-    private final ExportQueries exportQueries;
+    private final OrganisationRepository organisationRepository;
 
     @Inject
     EndingOrganisation(
@@ -37,13 +38,13 @@ public class EndingOrganisation {
             SecurityLog log,
             CurrentUser user,
             Clock clock,
-            ExportQueries exportQueries) {
+            OrganisationRepository organisationRepository) {
+        this.organisationRepository = organisationRepository;
         this.databases = databases;
         this.team = team;
         this.log = log;
         this.user = user;
         this.clock = clock;
-        this.exportQueries = exportQueries;
     }
 
     /** The announced end in milliseconds since 1970, UTC, or 0. */
@@ -58,7 +59,7 @@ public class EndingOrganisation {
     })
     public long readEnd() {
         return databases.inControlTransaction(
-                () -> exportQueries.endOf(user.required().organisationId()));
+                () -> organisationRepository.announcedEnd(user.required().organisation()));
     }
 
     /** False when the typed name is not the organisation's. */
@@ -89,7 +90,7 @@ public class EndingOrganisation {
 
     private void store(SignedIn admin, long end) {
         databases.inControlTransaction(() -> {
-            exportQueries.setEnd(end, admin.organisationId());
+            organisationRepository.announceEnd(admin.organisation(), end);
             return true;
         });
     }

@@ -2,15 +2,16 @@ package com.jitrace.app.leaving;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.subject.ProductIdentifier;
+import com.jitrace.app.sync.readmodel.IssuedCodeQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Finds what belongs into an export beside its tables, and earlier requests for one. */
 @Dependent
 class ExportQueries {
-    static final Sql CODES = Sql.of("SELECT COALESCE(SUM(issued), 0) FROM rm_licence");
 
     /** One decision; several may share a batch. */
     record Batch(long row, String id, int firstEntry, int entries) {}
@@ -20,16 +21,6 @@ class ExportQueries {
     @Inject
     ExportQueries(Session session) {
         this.session = session;
-    }
-
-    long endOf(String organisationId) {
-        return Sql.of("SELECT ends_at FROM organisation WHERE id = ?", organisationId)
-                .number(session);
-    }
-
-    void setEnd(long end, String organisationId) {
-        Sql.of("UPDATE organisation SET ends_at = ? WHERE id = ? AND ended = 0", end, organisationId)
-                .execute(session);
     }
 
     List<Batch> signedBatches(long after, int pageRowsMax) {
@@ -53,24 +44,25 @@ class ExportQueries {
                 .list(session, row -> new ProductIdentifier(row.getString("gtin"), row.getString("label"), ""));
     }
 
-    long countCodes() {
-        return CODES.number(session);
-    }
-
-    long countWaiting() {
+    boolean isApprovalPending() {
         return Sql.of(
-                        "SELECT COUNT(*) FROM approval_request WHERE kind = ? AND state = 'WAITING'",
-                        ExportingEverything.KIND)
-                .number(session);
+                                "SELECT COUNT(*) FROM approval_request WHERE kind = ? AND state = 'WAITING'",
+                                ExportingEverything.KIND)
+                        .number(session)
+                > 0;
     }
 
-    List<String> newestOfKind() {
+    Optional<String> newestJob() {
         return Sql.of("SELECT id FROM job WHERE kind = ? ORDER BY created_at DESC LIMIT 1", ExportingEverything.KIND)
-                .texts(session);
+                .texts(session)
+                .stream()
+                .findFirst();
     }
 
     List<String> certifiedBatches() {
-        return Sql.of("SELECT c.ref FROM code_batch c JOIN rm_batch b ON b.ref = c.ref ORDER BY c.ref")
+        return Sql.of(
+                        "SELECT c.ref FROM code_batch c JOIN (?) b ON b.ref = c.ref ORDER BY c.ref",
+                        IssuedCodeQueries.certifiedBatches())
                 .texts(session);
     }
 }

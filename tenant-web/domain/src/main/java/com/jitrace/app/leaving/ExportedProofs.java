@@ -15,17 +15,22 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Writes, with their proofs, the entries that an organisation signed and those that it was told of. */
-record ExportedProofs(Databases databases, ChainGateway chain, OrganisationId organisation, ExportZip zip) {
+record ExportedProofs(
+        Databases databases,
+        ExportQueries exportQueries,
+        ItemHistoryQueries itemHistoryQueries,
+        ChainGateway chain,
+        OrganisationId organisation,
+        ExportZip zip) {
     private static final int PAGE_ROWS_MAX = 1_000;
     private static final int WAITS_MAX = 120;
     private static final long WAIT_MILLIS = 250;
 
-    void write(ExportQueries exportQueries, ItemHistoryQueries itemHistoryQueries)
-            throws IOException, InterruptedException {
+    void write() throws IOException, InterruptedException {
         zip.file("proofs/signed.jsonl");
-        for (List<ExportQueries.Batch> page = signed(exportQueries, 0);
+        for (List<ExportQueries.Batch> page = signed(0);
                 !page.isEmpty();
-                page = signed(exportQueries, page.getLast().row())) {
+                page = signed(page.getLast().row())) {
             for (ExportQueries.Batch batch : page) {
                 if (!(chain.outcome(batch.id()) instanceof Outcome.Final place)) {
                     throw new IllegalStateException("this node's chain lacks the final batch " + batch.id());
@@ -39,9 +44,7 @@ record ExportedProofs(Databases databases, ChainGateway chain, OrganisationId or
             }
         }
         zip.file("proofs/told.jsonl");
-        for (List<Long> page = told(itemHistoryQueries, 0);
-                !page.isEmpty();
-                page = told(itemHistoryQueries, page.getLast())) {
+        for (List<Long> page = told(0); !page.isEmpty(); page = told(page.getLast())) {
             for (long index : page) {
                 prove(index);
             }
@@ -51,11 +54,11 @@ record ExportedProofs(Databases databases, ChainGateway chain, OrganisationId or
         zip.file("proofs/succession.json").write(chain.succession().canonical());
     }
 
-    private List<ExportQueries.Batch> signed(ExportQueries exportQueries, long after) {
+    private List<ExportQueries.Batch> signed(long after) {
         return databases.inTransaction(organisation, () -> exportQueries.signedBatches(after, PAGE_ROWS_MAX));
     }
 
-    private List<Long> told(ItemHistoryQueries itemHistoryQueries, long after) {
+    private List<Long> told(long after) {
         return databases.inTransaction(organisation, () -> itemHistoryQueries.leavesAfter(after, PAGE_ROWS_MAX));
     }
 

@@ -16,6 +16,7 @@ import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.sync.readmodel.IssuedCodeQueries;
 import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,6 +43,7 @@ public class ExportingEverything implements Decidable {
     private final SecurityLog log;
     private final CodeBatchRepository codeBatchRepository;
     private final ExportQueries exportQueries;
+    private final IssuedCodeQueries issuedCodeQueries;
 
     @Inject
     ExportingEverything(
@@ -51,7 +53,9 @@ public class ExportingEverything implements Decidable {
             Jobs jobs,
             SecurityLog log,
             CodeBatchRepository codeBatchRepository,
-            ExportQueries exportQueries) {
+            ExportQueries exportQueries,
+            IssuedCodeQueries issuedCodeQueries) {
+        this.issuedCodeQueries = issuedCodeQueries;
         this.databases = databases;
         this.team = team;
         this.twoPersons = twoPersons;
@@ -69,8 +73,7 @@ public class ExportingEverything implements Decidable {
     /** The same with a static site that answers for the brand's codes. */
     @Allowed(Role.BRAND_ADMIN)
     public Asking askWithSite() {
-        return databases.inTransaction(team.leader().organisation(), () -> exportQueries.countCodes())
-                        > ExportedSite.CODES_MAX
+        return databases.inTransaction(team.leader().organisation(), issuedCodeQueries::count) > ExportedSite.CODES_MAX
                 ? Asking.SITE_TOO_LARGE
                 : ask(CanonicalJson.EMPTY.with("site", 1));
     }
@@ -93,12 +96,12 @@ public class ExportingEverything implements Decidable {
 
     /** Whether a request waits for the second administrator. */
     public boolean isAsked() {
-        return databases.inTransaction(team.leader().organisation(), () -> exportQueries.countWaiting()) > 0;
+        return databases.inTransaction(team.leader().organisation(), exportQueries::isApprovalPending);
     }
 
     public Optional<Job> newest() {
-        return databases.inTransaction(team.leader().organisation(), () -> exportQueries.newestOfKind()).stream()
-                .findFirst()
+        return databases
+                .inTransaction(team.leader().organisation(), exportQueries::newestJob)
                 .flatMap(jobs::find);
     }
 

@@ -124,13 +124,13 @@ record TableExportQueries(Session session, Databases databases, OrganisationId o
             // the read model follows the packings of strangers too; their runs have no status
             Sql page = Sql.of(
                     "SELECT * FROM " + table + " WHERE ? ORDER BY " + String.join(", ", key) + " LIMIT ?",
-                    rest.get().andIf(table.equals("rm_run"), "status <> ''"),
+                    rest.get().andIf(table.equals(ItemRun.TABLE), "status <> ''"),
                     PAGE_ROWS_MAX);
             // a plain read loses no race, so it is not repeated
             rest = databases.inTransaction(
                     organisation,
                     () -> page.stream(session, row -> {
-                        if (table.equals("rm_run")) {
+                        if (table.equals(ItemRun.TABLE)) {
                             RunRepository.runsOf(row).forEach(runs::add);
                         } else {
                             zip.line(json(row));

@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.SecretResult;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.IssuedCodeQueries;
 import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -38,6 +39,7 @@ class WritingEverything implements JobHandler {
     private final ExportQueries exportQueries;
     private final TableExportQueries.Factory tableExportQueriesFactory;
     private final ItemHistoryQueries itemHistoryQueries;
+    private final IssuedCodeQueries issuedCodeQueries;
 
     @Inject
     WritingEverything(
@@ -51,7 +53,9 @@ class WritingEverything implements JobHandler {
             PictureRepository pictureRepository,
             ExportQueries exportQueries,
             TableExportQueries.Factory tableExportQueriesFactory,
-            ItemHistoryQueries itemHistoryQueries) {
+            ItemHistoryQueries itemHistoryQueries,
+            IssuedCodeQueries issuedCodeQueries) {
+        this.issuedCodeQueries = issuedCodeQueries;
         this.site = site;
         this.databases = databases;
         this.chain = chain;
@@ -77,7 +81,7 @@ class WritingEverything implements JobHandler {
                 ? databases.inTransaction(own, () -> exportQueries.certifiedBatches())
                 : List.of();
         long siteCodes = run.parameters().optionalWhole("site").isPresent()
-                ? databases.inTransaction(own, () -> exportQueries.countCodes())
+                ? databases.inTransaction(own, issuedCodeQueries::count)
                 : 0;
         if (siteCodes > ExportedSite.CODES_MAX) {
             return new JobResult.NotDone("leaving.SITE_TOO_LARGE", "");
@@ -106,7 +110,7 @@ class WritingEverything implements JobHandler {
             }
             writeFiles(own, zip, siteCodes > 0);
             zip.stepDone();
-            new ExportedProofs(databases, chain, own, zip).write(exportQueries, itemHistoryQueries);
+            new ExportedProofs(databases, exportQueries, itemHistoryQueries, chain, own, zip).write();
         }
         return new JobResult.Finished(
                 Optional.of(result.written("jitrace-export.zip", "application/zip", zip.files())), "");

@@ -1,6 +1,5 @@
 package com.jitrace.app.restore;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,22 +27,5 @@ record PendingRestore(
     /** Marks and other details are not on the chain, so they may be lost even if no entry is. */
     boolean mayLoseChanges() {
         return suspends || adopted.isPresent() || losesEntries();
-    }
-
-    /** Several restores without a start between them count as one, from the oldest backup. */
-    static Optional<PendingRestore> read(RestoreRepository restoreRepository) {
-        List<Long> restores = restoreRepository.numbers("restored");
-        if (restores.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(new PendingRestore(
-                Collections.max(restores),
-                Collections.min(restoreRepository.numbers("backup")),
-                !restoreRepository.values("suspend").isEmpty(),
-                !restoreRepository.values("compared").isEmpty(),
-                restoreRepository.values("entry").stream().map(LostEntry::parse).toList(),
-                restoreRepository.numbers("adopted").stream()
-                        .max(Long::compare)
-                        .map(last -> new Blocks(Collections.min(restoreRepository.numbers("after")), last))));
     }
 }

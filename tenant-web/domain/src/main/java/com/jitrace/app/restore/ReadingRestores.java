@@ -36,7 +36,6 @@ public class ReadingRestores {
     /** For visitors, because a suspended person gets the same answer as a wrong password. */
     public boolean wasRecent() {
         return unitOfWork.inControlDatabase(
-                        () -> restoreRepository.countRestoresSince(unitOfWork.now() - ANNOUNCED_FOR.toMillis()))
-                > 0;
+                () -> restoreRepository.wasRestoredSince(unitOfWork.now() - ANNOUNCED_FOR.toMillis()));
     }
 }

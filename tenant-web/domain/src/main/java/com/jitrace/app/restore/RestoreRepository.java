@@ -1,12 +1,15 @@
 package com.jitrace.app.restore;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.AuthorisationQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the tables {@code last_restore}, {@code lost_record}, {@code pending_restore} and {@code restore_review} in the open database. */
+/** The pending restore in the control database, and each organisation's reviews and lost records. */
 @Dependent
 class RestoreRepository {
 
@@ -22,17 +25,17 @@ class RestoreRepository {
         return Sql.of("""
     SELECT l.type, l.entries, l.subject, l.recorded_at,
       CASE WHEN l.kept THEN 'KEPT' WHEN o.state = 'FINAL' OR a.revoked_at > 0 THEN 'REPEATED' WHEN o.state = 'REFUSED' THEN 'REFUSED'
-        WHEN o.id IS NULL THEN 'MISSING' ELSE 'PENDING' END
-    FROM lost_record l LEFT JOIN outbox o ON o.id = l.outbox_id LEFT JOIN rm_authorisation a ON a.id = l.authorisation
-    WHERE l.restored_at >= ? ORDER BY o.state = 'REFUSED' DESC, l.kept, l.id LIMIT ?""", restoredAt, rowsMax)
+        WHEN o.id IS NULL THEN 'MISSING' ELSE 'PENDING' END AS progress
+    FROM lost_record l LEFT JOIN outbox o ON o.id = l.outbox_id LEFT JOIN (?) a ON a.id = l.authorisation
+    WHERE l.restored_at >= ? ORDER BY o.state = 'REFUSED' DESC, l.kept, l.id LIMIT ?""", AuthorisationQueries.revocationTimes(), restoredAt, rowsMax)
                 .list(
                         session,
                         row -> new LostRecord(
-                                row.getString(1),
-                                row.getLong(2),
-                                row.getString(3),
-                                row.getLong(4),
-                                LostRecord.State.valueOf(row.getString(5))));
+                                row.getString("type"),
+                                row.getLong("entries"),
+                                row.getString("subject"),
+                                row.getLong("recorded_at"),
+                                LostRecord.State.valueOf(row.getString("progress"))));
     }
 
     /** False when another web node has finished it; otherwise none can until the transaction ends. */
@@ -48,11 +51,28 @@ class RestoreRepository {
                 .execute(session);
     }
 
-    List<Long> numbers(String kind) {
+    /** Several restores without a start between them count as one, from the oldest backup. */
+    Optional<PendingRestore> findPending() {
+        List<Long> restores = numbers("restored");
+        if (restores.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new PendingRestore(
+                Collections.max(restores),
+                Collections.min(numbers("backup")),
+                !values("suspend").isEmpty(),
+                !values("compared").isEmpty(),
+                values("entry").stream().map(LostEntry::parse).toList(),
+                numbers("adopted").stream()
+                        .max(Long::compare)
+                        .map(last -> new PendingRestore.Blocks(Collections.min(numbers("after")), last))));
+    }
+
+    private List<Long> numbers(String kind) {
         return values(kind).stream().map(Long::valueOf).toList();
     }
 
-    List<String> values(String kind) {
+    private List<String> values(String kind) {
         return Sql.of("SELECT content FROM pending_restore WHERE kind = ? ORDER BY id", kind)
                 .texts(session);
     }
@@ -70,9 +90,10 @@ class RestoreRepository {
                                 row.getLong("reviewed_at") > 0));
     }
 
-    long countRestoresSince(long since) {
+    boolean wasRestoredSince(long since) {
         return Sql.of("SELECT COUNT(*) FROM last_restore WHERE restored_at > ?", since)
-                .number(session);
+                        .number(session)
+                > 0;
     }
 
     boolean lockReview(long restoredAt) {

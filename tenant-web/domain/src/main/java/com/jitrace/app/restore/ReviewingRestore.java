@@ -26,7 +26,7 @@ public class ReviewingRestore {
     private final SecurityLog log;
     private final ReadingRestores restores;
     private final ManagingKeys keys;
-    private final RestoreQueries restoreQueries;
+    private final SuspendedAccessRepository suspendedAccessRepository;
     private final RestoreRepository restoreRepository;
 
     @Inject
@@ -36,14 +36,14 @@ public class ReviewingRestore {
             SecurityLog log,
             ReadingRestores restores,
             ManagingKeys keys,
-            RestoreQueries restoreQueries,
+            SuspendedAccessRepository suspendedAccessRepository,
             RestoreRepository restoreRepository) {
         this.unitOfWork = unitOfWork;
         this.team = team;
         this.log = log;
         this.restores = restores;
         this.keys = keys;
-        this.restoreQueries = restoreQueries;
+        this.suspendedAccessRepository = suspendedAccessRepository;
         this.restoreRepository = restoreRepository;
     }
 
@@ -60,7 +60,7 @@ public class ReviewingRestore {
     public List<SuspendedAccess> suspended() {
         OrganisationId own = team.leader().organisation();
         return Stream.of(AccessKind.values())
-                .flatMap(kind -> inDatabaseOf(kind, () -> restoreQueries.suspendedAccess(kind, own)).stream())
+                .flatMap(kind -> inDatabaseOf(kind, () -> suspendedAccessRepository.list(kind, own)).stream())
                 .toList();
     }
 
@@ -78,7 +78,7 @@ public class ReviewingRestore {
         SignedIn admin = unitOfWork.user();
         for (SuspendedAccess one : chosen) {
             inDatabaseOf(one.kind(), () -> {
-                restoreQueries.confirm(one.kind(), admin.organisation(), one.id());
+                suspendedAccessRepository.confirm(one.kind(), admin.organisation(), one.id());
                 return true;
             });
             log.record(admin, SecurityEvent.Kind.RESTORE_CONFIRMED, one.name());
@@ -97,7 +97,7 @@ public class ReviewingRestore {
                 return false;
             }
             inDatabaseOf(one.kind(), () -> {
-                restoreQueries.end(one.kind(), admin.organisation(), one.id());
+                suspendedAccessRepository.end(one.kind(), admin.organisation(), one.id());
                 return true;
             });
             log.record(admin, SecurityEvent.Kind.RESTORE_ENDED, one.name());

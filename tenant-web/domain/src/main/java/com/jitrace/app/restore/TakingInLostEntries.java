@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.recall.LostRecalls;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.AuthorisationQueries;
 import com.jitrace.chain.entry.Cancel;
 import com.jitrace.chain.entry.Goods;
 import com.jitrace.chain.entry.Issue;
@@ -27,20 +28,20 @@ class TakingInLostEntries {
     private final Outbox outbox;
     private final LostRecalls recalls;
     private final PartnershipRepository partnershipRepository;
-    private final RestoreQueries restoreQueries;
     private final RestoreRepository restoreRepository;
+    private final AuthorisationQueries authorisationQueries;
 
     @Inject
     TakingInLostEntries(
             Outbox outbox,
             LostRecalls recalls,
             PartnershipRepository partnershipRepository,
-            RestoreQueries restoreQueries,
-            RestoreRepository restoreRepository) {
+            RestoreRepository restoreRepository,
+            AuthorisationQueries authorisationQueries) {
+        this.authorisationQueries = authorisationQueries;
         this.outbox = outbox;
         this.recalls = recalls;
         this.partnershipRepository = partnershipRepository;
-        this.restoreQueries = restoreQueries;
         this.restoreRepository = restoreRepository;
     }
 
@@ -85,7 +86,11 @@ class TakingInLostEntries {
     private String subject(Statement lost) {
         return switch (lost) {
             case Recalling recalling -> recalls.subject(recalling.scope());
-            case Revoke revoke -> restoreQueries.holderOfAuthorisation(revoke.auth());
+            case Revoke revoke ->
+                authorisationQueries
+                        .holderOf(revoke.auth())
+                        .map(partnershipRepository::partnerName)
+                        .orElse("");
             case Issue issue -> issue.batch() + " · " + recalls.subject(new Scope.OfProduct(issue.product()));
             case Cancel cancel -> recalls.subject(new Scope.OfItems(((Goods.Loose) cancel.goods()).items()));
             case OwnersWord word -> word.item().toString();

@@ -5,7 +5,7 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Asks the open database whether it answers. */
 @Dependent
 class StartQueries {
 

@@ -141,7 +141,7 @@ public record SightingRepository(
     public CountryShare shareIn(String country) {
         return Sql.of(
                         "SELECT COUNT(DISTINCT ref, IF(abroad AND ? IN ('', LEFT(place, 2)), item_index, NULL)) AS items, "
-                                + ITEMS + " FROM item_sighting WHERE ?",
+                                + ITEMS + " AS checked FROM item_sighting WHERE ?",
                         country,
                         condition)
                 .list(session, row -> new CountryShare(country, row.getInt("items"), row.getInt("checked")))

@@ -20,8 +20,8 @@ class OpeningDatabases {
     private static final Logger LOG = Logger.getLogger(OpeningDatabases.class.getName());
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(30);
     private static final String NEWEST = "(SELECT MAX(CAST(version AS UNSIGNED)) FROM %s WHERE success)";
-    private static final Sql VERSIONS = Sql.of(
-            "SELECT " + NEWEST.formatted("flyway_schema_history") + ", " + NEWEST.formatted("rm_schema_history"));
+    private static final Sql VERSIONS = Sql.of("SELECT " + NEWEST.formatted("flyway_schema_history")
+            + " AS organisation_version, " + NEWEST.formatted("rm_schema_history") + " AS read_model_version");
 
     private final Databases databases;
     private final Provisioning provisioning;

@@ -2,11 +2,16 @@ package com.jitrace.app.organisation.tenancy;
 
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Reads and writes organisations within a transaction on the control database. */
 @Dependent
 public class OrganisationRepository {
+    private record PartyOwner(String id, String organisationId) {}
+
     private final Session session;
 
     @Inject
@@ -23,7 +28,7 @@ public class OrganisationRepository {
                 .execute(session);
     }
 
-    /** Whether it has a party for another brand; in a session on the control database. */
+    /** Whether it has a party for another brand. */
     public boolean worksForOthers(OrganisationId id) {
         return Sql.of(
                                 "SELECT COUNT(*) FROM party WHERE organisation_id = ? AND tenant_id <> organisation_id",
@@ -32,7 +37,38 @@ public class OrganisationRepository {
                 > 0;
     }
 
-    /** The same in the caller's transaction on the control database. */
+    public List<OrganisationId> ids() {
+        return Sql.of("SELECT id FROM organisation").texts(session).stream()
+                .map(OrganisationId::new)
+                .toList();
+    }
+
+    /** The organisation of each party that this one acts as, or that acts for it. */
+    public Map<String, String> organisationsByParty(OrganisationId id) {
+        return Sql.of("SELECT id, organisation_id FROM party WHERE ? IN (organisation_id, tenant_id)", id.value())
+                .list(session, PartyOwner.class)
+                .stream()
+                .collect(Collectors.toMap(PartyOwner::id, PartyOwner::organisationId));
+    }
+
+    /** The announced end in milliseconds since 1970, or 0. */
+    public long announcedEnd(OrganisationId id) {
+        return Sql.of("SELECT ends_at FROM organisation WHERE id = ?", id.value())
+                .number(session);
+    }
+
+    /** @param end 0 takes the announcement back */
+    public void announceEnd(OrganisationId id, long end) {
+        Sql.of("UPDATE organisation SET ends_at = ? WHERE id = ? AND ended = 0", end, id.value())
+                .execute(session);
+    }
+
+    /** Changes nothing unless an end is announced. */
+    public void postponeEnd(OrganisationId id, long end) {
+        Sql.of("UPDATE organisation SET ends_at = ? WHERE id = ? AND ended = 0 AND ends_at > 0", end, id.value())
+                .execute(session);
+    }
+
     public boolean hasEnded(OrganisationId id) {
         return Sql.of("SELECT COUNT(*) FROM organisation WHERE id = ? AND ended = 1", id.value())
                         .number(session)

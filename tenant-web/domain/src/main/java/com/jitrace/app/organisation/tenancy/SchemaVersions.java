@@ -6,7 +6,7 @@ import java.sql.SQLException;
 /** The newest migrations of an organisation's own tables and of its read model. */
 record SchemaVersions(int organisation, int readModel) {
     static SchemaVersions read(ResultSet row) throws SQLException {
-        return new SchemaVersions(row.getInt(1), row.getInt(2));
+        return new SchemaVersions(row.getInt("organisation_version"), row.getInt("read_model_version"));
     }
 
     boolean isNewerThan(SchemaVersions other) {

@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A run with its batch. */
 public record ItemRun(String ref, Run run) {
+    /** The export writes this table by runs, not by rows. */
+    public static final String TABLE = "rm_run";
+
     /** As a row of its own, for exports and the digest; both depend on these names and their order. */
     public Map<String, Object> columns() {
         Map<String, Object> columns = new LinkedHashMap<>();
