@@ -85,7 +85,7 @@ public class ExportingEverything implements Decidable {
             return Asking.UNDER_WAY;
         }
         return databases.inTransaction(admin.organisation(), () -> {
-            if (codeBatchRepository.hasAny()) {
+            if (codeBatchRepository.isEmpty()) {
                 start(admin, CanonicalJson.EMPTY.with("codes", 0));
                 return Asking.STARTED;
             }

@@ -10,7 +10,6 @@ import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecalledItemQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -47,29 +46,26 @@ class WarnedBatches {
             .build();
 
     private final Databases databases;
-    private final ReadModelQueries readModelQueries;
     private final CodeLookup codeLookup;
     private final CheckHistoryRepository checkHistoryRepository;
     private final GoodsMarkRepository goodsMarkRepository;
     private final ItemEventRepository itemEventRepository;
-    private final RecalledItemQueries.Factory recalledItemQueriesFactory;
+    private final RecalledItemQueries recalledItemQueries;
 
     @Inject
     WarnedBatches(
             Databases databases,
-            ReadModelQueries readModelQueries,
             CodeLookup codeLookup,
             CheckHistoryRepository checkHistoryRepository,
             GoodsMarkRepository goodsMarkRepository,
             ItemEventRepository itemEventRepository,
-            RecalledItemQueries.Factory recalledItemQueriesFactory) {
+            RecalledItemQueries recalledItemQueries) {
         this.databases = databases;
-        this.readModelQueries = readModelQueries;
         this.codeLookup = codeLookup;
         this.checkHistoryRepository = checkHistoryRepository;
         this.goodsMarkRepository = goodsMarkRepository;
         this.itemEventRepository = itemEventRepository;
-        this.recalledItemQueriesFactory = recalledItemQueriesFactory;
+        this.recalledItemQueries = recalledItemQueries;
     }
 
     /** Like {@link CodeLookup#locate(Code)}, which it asks about batches that are not loaded. */
@@ -102,7 +98,7 @@ class WarnedBatches {
         Map<String, List<Run.Span>> lost = goodsMarkRepository.newestLostRanges(LOST_RANGES_PER_BRAND_MAX);
         Map<String, List<Integer>> copied = checkHistoryRepository.copied(COPIED_CODES_PER_BRAND_MAX);
         Set<String> refs = Stream.of(
-                        recalledItemQueriesFactory.create(readModelQueries).partlyRecalledBatches(),
+                        recalledItemQueries.partlyRecalledBatches(),
                         List.copyOf(lost.keySet()),
                         itemEventRepository.ownBatchesWith("stolen"),
                         List.copyOf(copied.keySet()))

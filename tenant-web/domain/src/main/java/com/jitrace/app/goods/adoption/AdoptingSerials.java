@@ -32,8 +32,6 @@ public class AdoptingSerials {
     private final AdoptionRights rights;
     private final AdoptionWriter writer;
     private final CodeLookup codeLookup;
-    private final AdoptionQueries adoptionQueries;
-    private final SerialPermitRepository serialPermitRepository;
     private final CodeBatchRepository codeBatchRepository;
 
     @Inject
@@ -42,15 +40,11 @@ public class AdoptingSerials {
             AdoptionRights rights,
             AdoptionWriter writer,
             CodeLookup codeLookup,
-            AdoptionQueries adoptionQueries,
-            SerialPermitRepository serialPermitRepository,
             CodeBatchRepository codeBatchRepository) {
         this.unitOfWork = unitOfWork;
         this.rights = rights;
         this.writer = writer;
         this.codeLookup = codeLookup;
-        this.adoptionQueries = adoptionQueries;
-        this.serialPermitRepository = serialPermitRepository;
         this.codeBatchRepository = codeBatchRepository;
     }
 
@@ -73,8 +67,7 @@ public class AdoptingSerials {
         AdoptionRights.Right right = rights.of(gtin);
         Set<String> batches = Set.copyOf(unitOfWork.readDatabaseOf(right.brand(), () -> codeBatchRepository.refs()));
         return new SerialList(
-                adoptionQueries,
-                serialPermitRepository,
+                rights,
                 right,
                 form,
                 code -> batches.contains(code.ref()) && codeLookup.locate(code).isPresent());

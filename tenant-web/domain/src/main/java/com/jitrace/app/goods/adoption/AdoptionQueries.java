@@ -3,26 +3,21 @@ package com.jitrace.app.goods.adoption;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.CertifiedLicence;
-import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Finds the batches and products of which the chain has adopted serials, in the caller's transaction. */
 @Dependent
 public class AdoptionQueries {
 
-    private final Session session;
     private final SerialAdoptionRepository serialAdoptionRepository;
 
     @Inject
-    AdoptionQueries(Session session, SerialAdoptionRepository serialAdoptionRepository) {
-        this.session = session;
+    AdoptionQueries(SerialAdoptionRepository serialAdoptionRepository) {
         this.serialAdoptionRepository = serialAdoptionRepository;
     }
 
@@ -59,44 +54,5 @@ public class AdoptionQueries {
                 .stream()
                 .map(Adoption::ref)
                 .toList();
-    }
-
-    long usedByPartners(String gtin) {
-        return serialAdoptionRepository.count(Sql.of("gtin = ? AND party <> ''", gtin));
-    }
-
-    Optional<Adoption> next() {
-        return serialAdoptionRepository
-                .where(Sql.of("state IN ('GIVEN_UP', 'UPLOADING') ORDER BY state, created_at LIMIT 1"))
-                .stream()
-                .findFirst();
-    }
-
-    long countUnguessable(String gtin) {
-        return serialAdoptionRepository.count(Sql.of("gtin = ? AND NOT guessable", gtin));
-    }
-
-    Optional<CertifiedLicence> findLicence(String id) {
-        return Optional.ofNullable(session.find(CertifiedLicence.class, id));
-    }
-
-    void giveUpUnsent(CanonicalJson jobParameters) {
-        serialAdoptionRepository.giveUp(Sql.of("ref = ? AND state <> 'SENT'", jobParameters.text("batch")));
-    }
-
-    boolean giveUpRefused(long submission) {
-        return serialAdoptionRepository.giveUp(Sql.of("outbox_id = ?", submission));
-    }
-
-    static void giveUp(SerialAdoptionRepository rows, String ref) {
-        rows.giveUp(Sql.of("ref = ?", ref));
-    }
-
-    boolean giveUp(String ref) {
-        return serialAdoptionRepository.giveUp(Sql.of("ref = ?", ref));
-    }
-
-    static boolean giveUpUpload(SerialAdoptionRepository rows, String ref) {
-        return rows.where(Sql.of("ref = ? AND state = 'UPLOADING'", ref)).isEmpty();
     }
 }

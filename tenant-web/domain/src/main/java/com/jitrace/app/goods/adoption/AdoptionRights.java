@@ -4,6 +4,7 @@ import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.serial.Makers;
 import com.jitrace.app.goods.serial.SerialSpread;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -29,29 +30,6 @@ class AdoptionRights {
         OrganisationId brand() {
             return issuer.organisation();
         }
-
-        /** In a session on the brand's database; throws {@link NotAdopted}. */
-        void require(
-                AdoptionQueries adoptionQueries,
-                SerialPermitRepository serialPermitRepository,
-                SerialForm form,
-                SerialSpread spread,
-                int count) {
-            if (form.random() && !mayStateRandom) {
-                throw new NotAdopted(0, "serials.random-by-administrator");
-            } else if (form.random() && !spread.looksRandom(adoptionQueries.countUnguessable(product.gtin()))) {
-                throw new NotAdopted(0, AdoptingSerials.NOT_RANDOM, product.name());
-            } else if (!partner.isEmpty()) {
-                long left = serialPermitRepository
-                                .find(product.gtin())
-                                .map(SerialPermit::partnerSerialsMax)
-                                .orElse(0L)
-                        - adoptionQueries.usedByPartners(product.gtin());
-                if (count > left) {
-                    throw new NotAdopted(0, "serials.partner-limit", Math.max(0, left));
-                }
-            }
-        }
     }
 
     private final UnitOfWork unitOfWork;
@@ -60,6 +38,7 @@ class AdoptionRights {
     private final ReadModelQueries readModelQueries;
     private final Accounts accounts;
     private final SerialPermitRepository serialPermitRepository;
+    private final SerialAdoptionRepository serialAdoptionRepository;
 
     @Inject
     AdoptionRights(
@@ -68,13 +47,15 @@ class AdoptionRights {
             Catalogue catalogue,
             ReadModelQueries readModelQueries,
             Accounts accounts,
-            SerialPermitRepository serialPermitRepository) {
+            SerialPermitRepository serialPermitRepository,
+            SerialAdoptionRepository serialAdoptionRepository) {
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.catalogue = catalogue;
         this.readModelQueries = readModelQueries;
         this.accounts = accounts;
         this.serialPermitRepository = serialPermitRepository;
+        this.serialAdoptionRepository = serialAdoptionRepository;
     }
 
     /** A brand's catalogue takes only GTINs under its own prefixes. Throws {@link NotAdopted}. */
@@ -100,5 +81,24 @@ class AdoptionRights {
         return permit.filter(one -> makers.makes(party.id(), product.id()))
                 .flatMap(one -> accounts.byId(one.grantedBy()))
                 .map(granter -> new Right(product, granter, party.id(), random));
+    }
+
+    /** Call it with the brand's database open. Throws {@link NotAdopted}. */
+    void requireAllowed(Right right, SerialForm form, SerialSpread spread, int count) {
+        String gtin = right.product().gtin();
+        if (form.random() && !right.mayStateRandom()) {
+            throw new NotAdopted(0, "serials.random-by-administrator");
+        } else if (form.random() && !spread.looksRandom(serialAdoptionRepository.countUnguessable(gtin))) {
+            throw new NotAdopted(0, AdoptingSerials.NOT_RANDOM, right.product().name());
+        } else if (!right.partner().isEmpty()) {
+            long left = serialPermitRepository
+                            .find(gtin)
+                            .map(SerialPermit::partnerSerialsMax)
+                            .orElse(0L)
+                    - serialAdoptionRepository.countOfPartners(gtin);
+            if (count > left) {
+                throw new NotAdopted(0, "serials.partner-limit", Math.max(0, left));
+            }
+        }
     }
 }

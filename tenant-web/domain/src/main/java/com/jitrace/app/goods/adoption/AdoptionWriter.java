@@ -18,6 +18,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.RightsQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Lot;
 import com.jitrace.chain.merkle.Hash;
@@ -42,10 +43,10 @@ class AdoptionWriter {
     private final QuotaReservation quota;
     private final IssuingCodes issuing;
     private final Outbox outbox;
-    private final AdoptionQueries adoptionQueries;
     private final SerialAdoptionRepository serialAdoptionRepository;
     private final SerialIndexRepository serialIndexRepository;
     private final CodeBatchRepository codeBatchRepository;
+    private final RightsQueries rightsQueries;
 
     @Inject
     AdoptionWriter(
@@ -55,20 +56,20 @@ class AdoptionWriter {
             QuotaReservation quota,
             IssuingCodes issuing,
             Outbox outbox,
-            AdoptionQueries adoptionQueries,
             SerialAdoptionRepository serialAdoptionRepository,
             SerialIndexRepository serialIndexRepository,
-            CodeBatchRepository codeBatchRepository) {
+            CodeBatchRepository codeBatchRepository,
+            RightsQueries rightsQueries) {
         this.unitOfWork = unitOfWork;
         this.refs = refs;
         this.texts = texts;
         this.quota = quota;
         this.issuing = issuing;
         this.outbox = outbox;
-        this.adoptionQueries = adoptionQueries;
         this.serialAdoptionRepository = serialAdoptionRepository;
         this.serialIndexRepository = serialIndexRepository;
         this.codeBatchRepository = codeBatchRepository;
+        this.rightsQueries = rightsQueries;
     }
 
     /** Creates it the first time; call it outside transactions. */
@@ -133,7 +134,7 @@ class AdoptionWriter {
     /** The anchor goes first and by itself, because only the issue may have to wait for the brand's own key. Returns the issue's submission. */
     long send(SignedIn issuer, Adoption adoption, List<Hash> blockRoots, CommitmentTree codes) {
         CommitmentTree serials = CommitmentTree.of(adoption.count(), blockRoots);
-        String brandParty = adoptionQueries
+        String brandParty = rightsQueries
                 .findLicence(
                         codeBatchRepository.find(adoption.ref()).orElseThrow().licenceId())
                 .orElseThrow()
@@ -154,7 +155,7 @@ class AdoptionWriter {
 
     void giveUp(CanonicalJson jobParameters) {
         issuing.givenUp(jobParameters);
-        adoptionQueries.giveUpUnsent(jobParameters);
+        serialAdoptionRepository.giveUpUnlessSent(jobParameters.text("batch"));
     }
 
     /** The index cannot see that such a mark has an item already, which a second one would hide. */

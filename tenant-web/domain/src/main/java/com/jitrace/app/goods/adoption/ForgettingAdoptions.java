@@ -28,7 +28,6 @@ class ForgettingAdoptions implements Subscriber, Chore {
     private final Databases databases;
     private final SerialTexts texts;
     private final Clock clock;
-    private final AdoptionQueries adoptionQueries;
     private final SerialAdoptionRepository serialAdoptionRepository;
     private final SerialIndexRepository serialIndexRepository;
 
@@ -37,13 +36,11 @@ class ForgettingAdoptions implements Subscriber, Chore {
             Databases databases,
             SerialTexts texts,
             Clock clock,
-            AdoptionQueries adoptionQueries,
             SerialAdoptionRepository serialAdoptionRepository,
             SerialIndexRepository serialIndexRepository) {
         this.databases = databases;
         this.texts = texts;
         this.clock = clock;
-        this.adoptionQueries = adoptionQueries;
         this.serialAdoptionRepository = serialAdoptionRepository;
         this.serialIndexRepository = serialIndexRepository;
     }
@@ -62,14 +59,17 @@ class ForgettingAdoptions implements Subscriber, Chore {
     public Result handle(OrganisationId brand, StoredEvent event) {
         SubmissionRefused refused = event.as(SubmissionRefused.class);
         if (refused.subject().equals("issue")) {
-            databases.inTransaction(brand, () -> adoptionQueries.giveUpRefused(refused.submission()));
+            databases.inTransaction(brand, () -> serialAdoptionRepository.giveUpOfSubmission(refused.submission()));
         }
         return Result.DONE;
     }
 
     @Override
     public Schedule schedule(OrganisationId brand) {
-        return look -> adoptionQueries.next().map(ForgettingAdoptions::dueAt).orElse(NEVER);
+        return look -> serialAdoptionRepository
+                .nextToForget()
+                .map(ForgettingAdoptions::dueAt)
+                .orElse(NEVER);
     }
 
     private static long dueAt(Adoption adoption) {
@@ -79,14 +79,17 @@ class ForgettingAdoptions implements Subscriber, Chore {
     @Override
     public void run(OrganisationId brand) {
         databases.inTransaction(brand, () -> {
-            adoptionQueries.next().filter(one -> dueAt(one) <= clock.millis()).ifPresent(one -> deleteSome(brand, one));
+            serialAdoptionRepository
+                    .nextToForget()
+                    .filter(one -> dueAt(one) <= clock.millis())
+                    .ifPresent(one -> deleteSome(brand, one));
             return true;
         });
     }
 
     private void deleteSome(OrganisationId brand, Adoption adoption) {
 
-        AdoptionQueries.giveUp(serialAdoptionRepository, adoption.ref());
+        serialAdoptionRepository.giveUp(adoption.ref());
         NavigableMap<Integer, List<SerialRow>> blocks = texts.blocks(brand, adoption, 0, BLOCKS_PER_RUN_MAX);
         if (!blocks.isEmpty()) {
             serialIndexRepository.delete(

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.adoption;
 
 import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -20,19 +21,19 @@ public class PermittingSerials {
 
     private final UnitOfWork unitOfWork;
     private final Catalogue catalogue;
-    private final AdoptionQueries adoptionQueries;
     private final SerialPermitRepository serialPermitRepository;
+    private final SerialAdoptionRepository serialAdoptionRepository;
 
     @Inject
     PermittingSerials(
             UnitOfWork unitOfWork,
             Catalogue catalogue,
-            AdoptionQueries adoptionQueries,
-            SerialPermitRepository serialPermitRepository) {
+            SerialPermitRepository serialPermitRepository,
+            SerialAdoptionRepository serialAdoptionRepository) {
         this.unitOfWork = unitOfWork;
         this.catalogue = catalogue;
-        this.adoptionQueries = adoptionQueries;
         this.serialPermitRepository = serialPermitRepository;
+        this.serialAdoptionRepository = serialAdoptionRepository;
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -41,7 +42,7 @@ public class PermittingSerials {
                 .map(permit -> new PermittedProduct(
                         permit,
                         product(permit.gtin()).map(Product::name).orElse(""),
-                        unitOfWork.inTransaction(() -> adoptionQueries.usedByPartners(permit.gtin()))))
+                        unitOfWork.inTransaction(() -> serialAdoptionRepository.countOfPartners(permit.gtin()))))
                 .toList();
     }
 

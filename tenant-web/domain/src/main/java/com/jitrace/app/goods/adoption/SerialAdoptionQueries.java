@@ -20,7 +20,6 @@ import java.util.List;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
 public class SerialAdoptionQueries {
-    public static final int ROWS_MAX = 50;
 
     /** @param certified whether the chain has the batch, so that its serials are found */
     public record ListedAdoption(Adoption adoption, String product, boolean certified) {}
@@ -42,12 +41,6 @@ public class SerialAdoptionQueries {
         this.readModelQueries = readModelQueries;
         this.productRepository = productRepository;
         this.serialAdoptionRepository = serialAdoptionRepository;
-    }
-
-    /** Newest first. */
-    public List<ListedAdoption> list(int offset) {
-        return where(Sql.of(
-                "state IN ('INDEXING', 'SENT') ORDER BY created_at DESC, ref LIMIT ? OFFSET ?", ROWS_MAX, offset));
     }
 
     public ListRows<ListedAdoption> page(ListQuery query) {

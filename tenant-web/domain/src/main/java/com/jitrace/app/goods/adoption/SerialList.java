@@ -20,18 +20,11 @@ final class SerialList {
 
     private final SerialSpread spread = new SerialSpread();
     private final Predicate<Code> isIssued;
-    private final AdoptionQueries adoptionQueries;
-    private final SerialPermitRepository serialPermitRepository;
+    private final AdoptionRights rights;
     private int count;
 
-    SerialList(
-            AdoptionQueries adoptionQueries,
-            SerialPermitRepository serialPermitRepository,
-            AdoptionRights.Right right,
-            SerialForm form,
-            Predicate<Code> isIssued) {
-        this.adoptionQueries = adoptionQueries;
-        this.serialPermitRepository = serialPermitRepository;
+    SerialList(AdoptionRights rights, AdoptionRights.Right right, SerialForm form, Predicate<Code> isIssued) {
+        this.rights = rights;
         this.right = right;
         this.form = form;
         this.isIssued = isIssued;
@@ -53,12 +46,12 @@ final class SerialList {
         return count;
     }
 
-    /** In a session on the brand's database. */
+    /** Call it with the brand's database open. */
     SerialList requireAllowed() {
         if (count == 0) {
             throw new NotAdopted(0, "table.empty");
         }
-        right.require(adoptionQueries, serialPermitRepository, form, spread, count);
+        rights.requireAllowed(right, form, spread, count);
         return this;
     }
 }

@@ -30,7 +30,6 @@ public class UploadingSerials {
     private final AdoptionWriter writer;
     private final Quota quota;
     private final Jobs jobs;
-    private final AdoptionQueries adoptionQueries;
     private final SerialAdoptionRepository serialAdoptionRepository;
 
     @Inject
@@ -40,14 +39,12 @@ public class UploadingSerials {
             AdoptionWriter writer,
             Quota quota,
             Jobs jobs,
-            AdoptionQueries adoptionQueries,
             SerialAdoptionRepository serialAdoptionRepository) {
         this.unitOfWork = unitOfWork;
         this.adopting = adopting;
         this.writer = writer;
         this.quota = quota;
         this.jobs = jobs;
-        this.adoptionQueries = adoptionQueries;
         this.serialAdoptionRepository = serialAdoptionRepository;
     }
 
@@ -90,14 +87,14 @@ public class UploadingSerials {
             store(secret, adoption, list);
             return writer.alone(list.right.brand(), () -> start(adoption.ref(), list.requireAllowed()));
         } catch (NotAdopted e) {
-            unitOfWork.inTransaction(() -> adoptionQueries.giveUp(adoption.ref()));
+            unitOfWork.inTransaction(() -> serialAdoptionRepository.giveUp(adoption.ref()));
             return e.outcome();
         }
     }
 
     private void store(SerialSecret secret, Adoption adoption, SerialList list) {
         unitOfWork.inTransaction(() -> {
-            if (AdoptionQueries.giveUpUpload(serialAdoptionRepository, adoption.ref())) {
+            if (!serialAdoptionRepository.isUploading(adoption.ref())) {
                 throw new NotAdopted(0, "serials.too-slow");
             }
             serialAdoptionRepository.addBlocks(secret, adoption, list.count() - list.rows.size(), list.rows);

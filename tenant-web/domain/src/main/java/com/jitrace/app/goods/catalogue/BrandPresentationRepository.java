@@ -55,8 +55,8 @@ public class BrandPresentationRepository {
                 .execute(session);
     }
 
-    long territoryHidden() {
-        return Sql.of("SELECT ?", HIDES_TERRITORIES).number(session);
+    boolean hidesTerritories() {
+        return Sql.of("SELECT ?", HIDES_TERRITORIES).number(session) > 0;
     }
 
     void setTerritoryHidden(boolean hidden) {

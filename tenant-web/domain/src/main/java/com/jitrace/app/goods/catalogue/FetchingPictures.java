@@ -60,8 +60,7 @@ class FetchingPictures implements JobHandler {
             return;
         }
         productRepository.flush();
-        wanted.forEach(row -> productRepository.setPictureAddresses(
-                row.pictureAddresses(), row.gtin().value()));
+        wanted.forEach(row -> productRepository.setPictureAddresses(row.gtin(), row.pictureAddresses()));
         jobs.start(new JobRequest(
                 KIND,
                 String.valueOf(wanted.size()),
@@ -77,8 +76,8 @@ class FetchingPictures implements JobHandler {
 
     @Override
     public JobResult run(JobRun run) {
-        List<ProductRepository.Wanted> all =
-                unitOfWork.inTransaction(() -> productRepository.wantingPictures(run.parameters()));
+        List<ProductRepository.Wanted> all = unitOfWork.inTransaction(
+                () -> productRepository.wantingPictures(run.parameters().texts("gtins")));
         PictureDownloads downloads = new PictureDownloads(guard, pictures);
         Set<String> incomplete = new LinkedHashSet<>();
         long end = unitOfWork.now() + RUN_MAX.toMillis();

@@ -29,7 +29,7 @@ public class PresentingBrand {
      */
     public record Shown(String language, BrandText text) {}
 
-    /** The one that {@link #HIDES_TERRITORIES} reads. */
+    /** The one that {@link BrandPresentationRepository#HIDES_TERRITORIES} reads. */
     public static final String SETTINGS_TABLE = "brand_colour";
 
     private static final QueryCache.Query<BrandLook> LOOK = new QueryCache.Query<>(SETTINGS_TABLE);
@@ -98,7 +98,7 @@ public class PresentingBrand {
     @Allowed(Role.BRAND_ADMIN)
     public boolean keepLogo(String picture) {
         return databases.inTransaction(user.required().organisation(), () -> {
-            if (!picture.isEmpty() && !pictureRepository.storedHash(picture).contains(picture)) {
+            if (!picture.isEmpty() && !pictureRepository.exists(picture)) {
                 return false;
             }
             brandPresentationRepository.storeLogo(picture);
@@ -118,8 +118,7 @@ public class PresentingBrand {
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public boolean hidesTerritories() {
-        return databases.readOnly(user.required().organisation(), () -> brandPresentationRepository.territoryHidden())
-                > 0;
+        return databases.readOnly(user.required().organisation(), brandPresentationRepository::hidesTerritories);
     }
 
     /** Sets whether consumers' pages leave out the names of partners' territories. */

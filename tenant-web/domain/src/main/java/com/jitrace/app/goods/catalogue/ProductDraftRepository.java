@@ -1,9 +1,12 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.hibernate.Session;
 
 /** Reads and writes the table {@code product_draft} in the open database. */
@@ -35,22 +38,31 @@ class ProductDraftRepository {
                                 row.getString("gtin"), row.getString("name"), row.getLong("written_at")));
     }
 
-    List<String> sheetOf(String gtin) {
+    Optional<ProductData> sheetOf(String gtin) {
         return Sql.of("SELECT sheet FROM product_draft WHERE gtin = ?", Sql.ascii(gtin))
-                .texts(session);
+                .first(
+                        session,
+                        row -> ProductData.parse(
+                                CanonicalJson.parse(row.getString("sheet").getBytes(StandardCharsets.UTF_8))));
     }
 
-    List<ProductDrafts.StaffFields> staffFields(ProductDrafts.StaffFields published, String gtin) {
-        Sql query = Sql.of(
-                "SELECT COALESCE(sku, ?) AS sku, COALESCE(unit, ?) AS unit FROM product_draft WHERE gtin = ?",
-                published.sku(),
-                published.unit(),
-                Sql.ascii(gtin));
-        return query.list(session, ProductDrafts.StaffFields.class);
+    /** The published values stand in for those that the draft lacks. */
+    ProductDrafts.StaffFields staffFields(String gtin, ProductDrafts.StaffFields published) {
+        return Sql.of(
+                        "SELECT COALESCE(sku, ?) AS sku, COALESCE(unit, ?) AS unit FROM product_draft WHERE gtin = ?",
+                        published.sku(),
+                        published.unit(),
+                        Sql.ascii(gtin))
+                .first(session, ProductDrafts.StaffFields.class)
+                .orElse(published);
     }
 
-    void setStaffFields(String sku, String unit, String gtin) {
-        Sql.of("UPDATE product_draft SET sku = ?, unit = ? WHERE gtin = ?", sku, unit, Sql.ascii(gtin))
+    void setStaffFields(String gtin, ProductDrafts.StaffFields fields) {
+        Sql.of(
+                        "UPDATE product_draft SET sku = ?, unit = ? WHERE gtin = ?",
+                        fields.sku(),
+                        fields.unit(),
+                        Sql.ascii(gtin))
                 .execute(session);
     }
 

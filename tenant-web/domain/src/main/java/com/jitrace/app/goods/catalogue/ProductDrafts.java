@@ -4,10 +4,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,11 +33,7 @@ public class ProductDrafts {
     }
 
     public Optional<ProductData> find(String gtin) {
-        return databases
-                .inTransaction(user.required().organisation(), () -> productDraftRepository.sheetOf(gtin))
-                .stream()
-                .map(sheet -> ProductData.parse(CanonicalJson.parse(sheet.getBytes(StandardCharsets.UTF_8))))
-                .findFirst();
+        return databases.inTransaction(user.required().organisation(), () -> productDraftRepository.sheetOf(gtin));
     }
 
     /** What only staff read. It is kept beside the sheet, which becomes public. */
@@ -48,16 +42,13 @@ public class ProductDrafts {
     /** A field that the draft does not have is as in {@code published}. */
     public StaffFields staffFields(String gtin, StaffFields published) {
 
-        return databases
-                .readOnly(user.required().organisation(), () -> productDraftRepository.staffFields(published, gtin))
-                .stream()
-                .findFirst()
-                .orElse(published);
+        return databases.readOnly(
+                user.required().organisation(), () -> productDraftRepository.staffFields(gtin, published));
     }
 
     public void setStaffFields(String gtin, StaffFields fields) {
         databases.inTransaction(user.required().organisation(), () -> {
-            productDraftRepository.setStaffFields(fields.sku(), fields.unit(), gtin);
+            productDraftRepository.setStaffFields(gtin, fields);
             return true;
         });
     }

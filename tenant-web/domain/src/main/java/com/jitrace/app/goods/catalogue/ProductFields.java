@@ -59,8 +59,8 @@ public class ProductFields {
     }
 
     private boolean isUsed(PackDescription pack) {
-        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> productRepository.usesFieldsOf(pack))
-                == 1;
+        return unitOfWork.readDatabaseOf(
+                unitOfWork.user().organisation(), () -> productRepository.anyUsesFieldsOf(pack));
     }
 
     /** Also the values of packs that are off or gone. */

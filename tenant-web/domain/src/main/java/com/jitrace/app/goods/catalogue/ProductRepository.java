@@ -5,10 +5,9 @@ import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import jakarta.ws.rs.Produces;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +59,7 @@ public class ProductRepository {
                 .list();
     }
 
-    int setRecordsUnsealing(boolean records, String productId) {
+    int setRecordsUnsealing(String productId, boolean records) {
         return Sql.of("UPDATE product SET records_unsealing = ? WHERE id = ?", records, productId)
                 .update(session);
     }
@@ -76,15 +75,18 @@ public class ProductRepository {
         session.flush();
     }
 
-    void setPictureAddresses(List<String> pictureAddresses, String value) {
-        Sql.of("UPDATE product SET picture_addresses = ? WHERE gtin = ?", String.join("\n", pictureAddresses), value)
+    void setPictureAddresses(Gtin gtin, List<String> pictureAddresses) {
+        Sql.of(
+                        "UPDATE product SET picture_addresses = ? WHERE gtin = ?",
+                        String.join("\n", pictureAddresses),
+                        gtin.value())
                 .execute(session);
     }
 
-    List<Wanted> wantingPictures(CanonicalJson parameters) {
+    List<Wanted> wantingPictures(List<String> gtins) {
         return Sql.of(
                         "SELECT id, gtin, name, picture_addresses FROM product WHERE gtin IN (?) AND picture_addresses IS NOT NULL ORDER BY name, id",
-                        parameters.texts("gtins"))
+                        gtins)
                 .list(session, Wanted.class);
     }
 
@@ -92,9 +94,8 @@ public class ProductRepository {
         return RowLocks.lock(session, Product.class, Sql.ascii(id));
     }
 
-    void clearPictureAddresses(String wantedId) {
-        Sql.of("UPDATE product SET picture_addresses = NULL WHERE id = ?", wantedId)
-                .execute(session);
+    void clearPictureAddresses(String id) {
+        Sql.of("UPDATE product SET picture_addresses = NULL WHERE id = ?", id).execute(session);
     }
 
     List<Product> withGtins(List<String> gtins) {
@@ -103,12 +104,13 @@ public class ProductRepository {
                 .list();
     }
 
-    long usesFieldsOf(PackDescription pack) {
+    boolean anyUsesFieldsOf(PackDescription pack) {
         return Sql.of(
-                        "SELECT EXISTS (SELECT 1 FROM product WHERE sheet LIKE ? AND JSON_KEYS(sheet, '$.attributes') LIKE ?)",
-                        Sql.containing('"' + pack.qualified("")),
-                        Sql.containing('"' + pack.qualified("")))
-                .number(session);
+                                "SELECT EXISTS (SELECT 1 FROM product WHERE sheet LIKE ? AND JSON_KEYS(sheet, '$.attributes') LIKE ?)",
+                                Sql.containing('"' + pack.qualified("")),
+                                Sql.containing('"' + pack.qualified("")))
+                        .number(session)
+                == 1;
     }
 
     void insert(Product product) {

@@ -49,7 +49,7 @@ public class ProductVersionRepository {
                     pastSheet.version(),
                     LATER_VERSIONS_MAX);
             read(product, later)
-                    .forEach(newestFirst -> values.putAll(newestFirst.sheet().attributes()));
+                    .forEach(laterSheet -> values.putAll(laterSheet.sheet().attributes()));
             values.keySet().retainAll(wanted);
         }
         values.putAll(pastSheet.sheet().attributes());

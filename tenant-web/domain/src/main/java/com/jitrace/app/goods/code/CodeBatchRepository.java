@@ -15,6 +15,8 @@ import org.hibernate.Session;
 public class CodeBatchRepository {
     private static final List<CodeBatch.State> LIVE = List.of(CodeBatch.State.ORDERED, CodeBatch.State.SENT);
 
+    record BatchSize(String ref, int count) {}
+
     private final Session session;
 
     @Inject
@@ -72,8 +74,8 @@ public class CodeBatchRepository {
                 .list();
     }
 
-    public Optional<CodeBatch> find(String id) {
-        return Optional.ofNullable(session.find(CodeBatch.class, Sql.ascii(id)));
+    public Optional<CodeBatch> find(String ref) {
+        return Optional.ofNullable(session.find(CodeBatch.class, Sql.ascii(ref)));
     }
 
     CodeBatch merge(CodeBatch codeBatch) {
@@ -98,11 +100,23 @@ public class CodeBatchRepository {
         session.persist(codeBatch);
     }
 
-    public boolean hasAny() {
+    public boolean isEmpty() {
         return Sql.of("SELECT COUNT(*) FROM code_batch").number(session) == 0;
     }
 
     public Map<String, Long> countsByRef() {
         return Sql.of("SELECT ref, count FROM code_batch").sums(session);
+    }
+
+    public Optional<String> productOf(String ref) {
+        return Sql.of("SELECT product_id FROM code_batch WHERE ref = ?", ref).texts(session).stream()
+                .findFirst();
+    }
+
+    List<BatchSize> issuedNewestFirst() {
+        return Sql.of(
+                        "SELECT ref, count FROM code_batch WHERE state = ? ORDER BY ordered_at DESC, ref",
+                        CodeBatch.State.SENT.name())
+                .list(session, BatchSize.class);
     }
 }

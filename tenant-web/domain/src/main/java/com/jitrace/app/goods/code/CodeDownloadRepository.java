@@ -19,13 +19,13 @@ public class CodeDownloadRepository {
         this.session = session;
     }
 
-    Long countLinks(String job) {
+    long countLinks(String job) {
         return session.createQuery("select count(l) from CodeLink l where l.jobId = :job", Long.class)
                 .setParameter("job", job)
                 .getSingleResult();
     }
 
-    public void insert(CodeLink codeLink) {
+    void insert(CodeLink codeLink) {
         session.persist(codeLink);
     }
 

@@ -23,11 +23,11 @@ public class HiddenCodeSearchJob implements JobHandler {
     private static final int ITEMS_PER_STEP = 10_000;
 
     private final Databases databases;
-    private final CodeBatchQueries batches;
+    private final CodeBatchRepository batches;
     private final RevealingCodes revealing;
 
     @Inject
-    HiddenCodeSearchJob(Databases databases, CodeBatchQueries batches, RevealingCodes revealing) {
+    HiddenCodeSearchJob(Databases databases, CodeBatchRepository batches, RevealingCodes revealing) {
         this.databases = databases;
         this.batches = batches;
         this.revealing = revealing;
@@ -46,10 +46,11 @@ public class HiddenCodeSearchJob implements JobHandler {
     @Override
     public JobResult run(JobRun run) {
         String digest = run.parameters().text(DIGEST);
-        List<CodeBatchQueries.BatchSize> all = databases.readOnly(run.organisation(), batches::issuedNewestFirst);
-        long total = all.stream().mapToLong(CodeBatchQueries.BatchSize::count).sum();
+        List<CodeBatchRepository.BatchSize> all = databases.readOnly(run.organisation(), batches::issuedNewestFirst);
+        long total =
+                all.stream().mapToLong(CodeBatchRepository.BatchSize::count).sum();
         long done = 0;
-        for (CodeBatchQueries.BatchSize batch : all) {
+        for (CodeBatchRepository.BatchSize batch : all) {
             Optional<RevealingCodes.RevealedCodes> codes =
                     revealing.open(run.organisation(), RevealingCodes.CodePurpose.HIDDEN_CODE_SEARCH, batch.ref(), 0);
             for (int first = 0; codes.isPresent() && first < batch.count(); first += ITEMS_PER_STEP) {

@@ -10,20 +10,20 @@ import jakarta.inject.Inject;
 public class LabelAddresses {
     private final Databases databases;
     private final BaseUrl platform;
-    private final CodeQueries codeQueries;
+    private final LabelDomainQueries labelDomainQueries;
 
     @Inject
-    LabelAddresses(Databases databases, BaseUrl platform, CodeQueries codeQueries) {
+    LabelAddresses(Databases databases, BaseUrl platform, LabelDomainQueries labelDomainQueries) {
         this.databases = databases;
         this.platform = platform;
-        this.codeQueries = codeQueries;
+        this.labelDomainQueries = labelDomainQueries;
     }
 
     /** Call it outside transactions. */
     public BaseUrl of(OrganisationId brand) {
 
-        return databases.readOnlyControl(() -> codeQueries.onLabels(brand)).stream()
-                .findFirst()
+        return databases
+                .readOnlyControl(() -> labelDomainQueries.hostOnLabels(brand))
                 .map(platform::withHost)
                 .orElse(platform);
     }

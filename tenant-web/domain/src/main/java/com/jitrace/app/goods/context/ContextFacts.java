@@ -5,6 +5,7 @@ import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -35,7 +36,7 @@ class ContextFacts {
     private final QueryCache cache;
     private final FileFacts fileFacts;
     private final ProductRepository productRepository;
-    private final ContextQueries contextQueries;
+    private final CodeBatchRepository codeBatchRepository;
 
     @Inject
     ContextFacts(
@@ -45,14 +46,14 @@ class ContextFacts {
             QueryCache cache,
             FileFacts fileFacts,
             ProductRepository productRepository,
-            ContextQueries contextQueries) {
+            CodeBatchRepository codeBatchRepository) {
         this.fileFacts = fileFacts;
         this.catalogue = catalogue;
         this.lotRepository = lotRepository;
         this.readModelQueries = readModelQueries;
         this.cache = cache;
         this.productRepository = productRepository;
-        this.contextQueries = contextQueries;
+        this.codeBatchRepository = codeBatchRepository;
     }
 
     /** Empty for a batch of another brand. */
@@ -60,9 +61,9 @@ class ContextFacts {
         return cache.get(
                 PRODUCT,
                 List.of(ref),
-                () -> contextQueries
-                        .productOfBatch(ref)
-                        .flatMap(id -> productRepository.find(id))
+                () -> codeBatchRepository
+                        .productOf(ref)
+                        .flatMap(productRepository::find)
                         .map(product -> new Described(product, product.sheet())));
     }
 

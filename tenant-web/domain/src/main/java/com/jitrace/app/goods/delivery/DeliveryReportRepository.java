@@ -3,6 +3,7 @@ package com.jitrace.app.goods.delivery;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -25,10 +26,12 @@ class DeliveryReportRepository {
     record Shipment(ItemEvent entry, Pieces.Stretch pieces) {}
 
     private final Session session;
+    private final MovementStepQueries movementStepQueries;
 
     @Inject
-    DeliveryReportRepository(Session session) {
+    DeliveryReportRepository(Session session, MovementStepQueries movementStepQueries) {
         this.session = session;
+        this.movementStepQueries = movementStepQueries;
     }
 
     Optional<DeliveryReport> find(String id) {
@@ -83,15 +86,7 @@ class DeliveryReportRepository {
     List<Shipment> shipments(Pieces.Stretch pieces, Predicate<ItemEvent> wanted) {
         List<Shipment> found = new ArrayList<>();
         List<Run.Span> left = List.of(pieces.span());
-        List<ItemEvent> entries = session.createQuery(
-                        "from ItemEvent e where e.ref = :ref and e.act = 'ship' and e.firstIndex <= :last"
-                                + " and e.lastIndex >= :first order by e.id.leafIndex desc, e.id.part",
-                        ItemEvent.class)
-                .setParameter("ref", pieces.ref())
-                .setParameter("first", pieces.span().first())
-                .setParameter("last", pieces.span().last())
-                .list();
-        for (ItemEvent entry : entries) {
+        for (ItemEvent entry : movementStepQueries.shipmentsOf(pieces.ref(), pieces.span())) {
             Run.Span sent = new Run.Span(entry.first(), entry.last());
             if (wanted.test(entry)) {
                 left.forEach(span -> span.and(sent)

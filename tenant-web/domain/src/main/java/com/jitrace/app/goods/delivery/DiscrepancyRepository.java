@@ -20,10 +20,10 @@ class DiscrepancyRepository {
         session.persist(discrepancy);
     }
 
-    List<Discrepancy> list(int offset, int discrepanciesMax) {
+    List<Discrepancy> list(int offset, int rowsMax) {
         return session.createQuery("from Discrepancy d order by d.createdAt desc, d.id", Discrepancy.class)
                 .setFirstResult(offset)
-                .setMaxResults(discrepanciesMax)
+                .setMaxResults(rowsMax)
                 .list();
     }
 }

@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
@@ -64,9 +65,9 @@ class SettlementMoves {
     private final SelectionResolver resolver;
     private final PieceShares shares;
     private final Recording recording;
-    private final DeliveryQueries deliveryQueries;
     private final DeliveryReportRepository deliveryReportRepository;
     private final UnitRepository unitRepository;
+    private final MovementStepQueries movementStepQueries;
 
     @Inject
     SettlementMoves(
@@ -75,17 +76,17 @@ class SettlementMoves {
             SelectionResolver resolver,
             PieceShares shares,
             Recording recording,
-            DeliveryQueries deliveryQueries,
             DeliveryReportRepository deliveryReportRepository,
-            UnitRepository unitRepository) {
+            UnitRepository unitRepository,
+            MovementStepQueries movementStepQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.resolver = resolver;
         this.shares = shares;
         this.recording = recording;
-        this.deliveryQueries = deliveryQueries;
         this.deliveryReportRepository = deliveryReportRepository;
         this.unitRepository = unitRepository;
+        this.movementStepQueries = movementStepQueries;
     }
 
     /** The entries for a decision; none when the decision only informs the other side. */
@@ -196,7 +197,7 @@ class SettlementMoves {
                                 .map(act -> Movement.of(
                                         Movement.Procedure.SETTLEMENT,
                                         act,
-                                        deliveryQueries.lastPlace(move.share(), where),
+                                        lastPlace(move.share(), where),
                                         List.of(move.share()))))
                         .toList());
     }
@@ -210,7 +211,7 @@ class SettlementMoves {
     boolean areAllowed(List<Move> moves, Optional<PlaceInput> where, long now) {
         return moves.stream()
                 .allMatch(move -> now < move.until()
-                        && shares.mayRecord(move.share(), move.act(), deliveryQueries.lastPlace(move.share(), where)));
+                        && shares.mayRecord(move.share(), move.act(), lastPlace(move.share(), where)));
     }
 
     Recorded write(SignedIn who, List<Move> moves, Optional<PlaceInput> where) {
@@ -218,10 +219,7 @@ class SettlementMoves {
         int items = 0;
         for (Move move : moves) {
             Recorded recorded = recording.write(
-                    who,
-                    recording.now(move.act(), deliveryQueries.lastPlace(move.share(), where)),
-                    List.of(move.share()),
-                    move.kind());
+                    who, recording.now(move.act(), lastPlace(move.share(), where)), List.of(move.share()), move.kind());
             if (!(recorded instanceof Recorded.Waiting waiting)) {
                 return recorded;
             }
@@ -229,5 +227,14 @@ class SettlementMoves {
             items += waiting.items();
         }
         return new Recorded.Waiting(rows, items);
+    }
+
+    /** A partner's entry needs a place; the default is the region where the partner last received goods. */
+    private Optional<PlaceInput> lastPlace(BrandShare share, Optional<PlaceInput> where) {
+        return where.isPresent() || share.own()
+                ? where
+                : movementStepQueries
+                        .lastRegionOfReceipt(share.party().id())
+                        .flatMap(region -> PlaceInput.read(region, ""));
     }
 }

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -28,7 +29,7 @@ class AddresseeNames {
     private final Organisations organisations;
     private final Partners partners;
     private final SelectionResolver resolver;
-    private final FileImportQueries fileImportQueries;
+    private final SiteRepository siteRepository;
 
     @Inject
     AddresseeNames(
@@ -36,12 +37,12 @@ class AddresseeNames {
             Organisations organisations,
             Partners partners,
             SelectionResolver resolver,
-            FileImportQueries fileImportQueries) {
+            SiteRepository siteRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.partners = partners;
         this.resolver = resolver;
-        this.fileImportQueries = fileImportQueries;
+        this.siteRepository = siteRepository;
     }
 
     /** For one file. A partner has another party for each brand, so the goods decide which one a name means. */
@@ -97,7 +98,7 @@ class AddresseeNames {
                         receivers.stream()
                                 .flatMap(one -> Stream.of(Spelling.fold(one.name()), numberKey(one.number()))
                                         .map(key -> Map.entry(key, one.party()))),
-                        databases.readOnly(brand, () -> fileImportQueries.partnerSitesWithGln()).stream()
+                        databases.readOnly(brand, siteRepository::ofPartnersWithGln).stream()
                                 .filter(site -> parties.contains(site.party()))
                                 .map(site -> Map.entry(site.gln(), site.party())))
                 .collect(Collectors.groupingBy(

@@ -70,7 +70,7 @@ public class ChoosingFirstProduct {
                     .ifPresent(draft -> drafts.discard(gtin));
         }
         FirstLabelRow chosen = new FirstLabelRow(find(words).orElseThrow().id(), "", "", outboxId);
-        unitOfWork.inTransaction(() -> chosen.store(firstLabelRepository));
+        unitOfWork.inTransaction(() -> firstLabelRepository.store(chosen));
         return List.of();
     }
 

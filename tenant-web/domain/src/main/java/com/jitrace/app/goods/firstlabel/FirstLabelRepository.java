@@ -23,10 +23,12 @@ class FirstLabelRepository {
                 .orElseGet(() -> new FirstLabelRow("", "", "", 0));
     }
 
-    void store(String productId, String ref, String printId, long outboxId) {
+    /** Replaces what was stored, and returns the new row. */
+    FirstLabelRow store(FirstLabelRow row) {
         Sql.of(
                         "REPLACE INTO first_label (id, product_id, ref, print_id, outbox_id) VALUES (1, ?)",
-                        List.of(productId, ref, printId, outboxId))
+                        List.of(row.productId(), row.ref(), row.printId(), row.outboxId()))
                 .execute(session);
+        return row;
     }
 }

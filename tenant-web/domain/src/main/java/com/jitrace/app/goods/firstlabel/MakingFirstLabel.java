@@ -65,7 +65,7 @@ public class MakingFirstLabel {
             case OrderingCodes.NotOrdered not -> List.of(FieldFault.of("count", not.code(), not.argument()));
             case OrderingCodes.Ordered ordered -> {
                 unitOfWork.inTransaction(
-                        () -> new FirstLabelRow(now.productId(), ordered.ref(), "", 0).store(firstLabelRepository));
+                        () -> firstLabelRepository.store(new FirstLabelRow(now.productId(), ordered.ref(), "", 0)));
                 yield List.of();
             }
         };
@@ -83,7 +83,7 @@ public class MakingFirstLabel {
             case PrintOutcome.Unknown<OrderingPrints.Ordered> unknown -> List.of(FieldFault.of("", "print.unknown"));
             case PrintOutcome.Done<OrderingPrints.Ordered>(OrderingPrints.Ordered ordered) -> {
                 unitOfWork.inTransaction(() ->
-                        new FirstLabelRow(now.productId(), now.ref(), ordered.id(), 0).store(firstLabelRepository));
+                        firstLabelRepository.store(new FirstLabelRow(now.productId(), now.ref(), ordered.id(), 0)));
                 yield alone.isSignInFresh() && alone.labelsLeft() >= now.count() ? approve(ordered) : List.of();
             }
         };
@@ -106,12 +106,11 @@ public class MakingFirstLabel {
         Recorded recorded = movements.record(
                 new ReleaseRange(new Selection.Range(now.ref(), 0, now.count() - 1), Optional.empty()));
         if (recorded instanceof Recorded.Waiting waiting) {
-            unitOfWork.inTransaction(() -> new FirstLabelRow(
-                            now.productId(),
-                            now.ref(),
-                            now.printId(),
-                            waiting.outboxIds().getFirst())
-                    .store(firstLabelRepository));
+            unitOfWork.inTransaction(() -> firstLabelRepository.store(new FirstLabelRow(
+                    now.productId(),
+                    now.ref(),
+                    now.printId(),
+                    waiting.outboxIds().getFirst())));
         }
         return Optional.of(recorded);
     }

@@ -25,11 +25,11 @@ class LabelDesignRepository {
                                 row.getString("id"), LabelDesign.parse(row.getString("design"))));
     }
 
-    void store(String savedId, String stored, long now) {
+    void store(String id, String design, long now) {
         Sql.of(
                         "INSERT INTO label_design (id, design, changed_at) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE design = VALUES(design), changed_at = VALUES(changed_at)",
-                        savedId,
-                        stored,
+                        id,
+                        design,
                         now)
                 .execute(session);
     }

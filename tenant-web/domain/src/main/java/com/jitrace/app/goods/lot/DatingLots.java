@@ -80,16 +80,8 @@ public class DatingLots {
         this.lotListQueries = lotListQueries;
     }
 
-    /**
-     * Newest first.
-     *
-     * @param text part of a label, a product's name or a GTIN; or ""
-     */
+    /** The text is a part of a label, a product's name or a GTIN, or a lot's id. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public List<LotRow> list(String text, int offset, int rowsMax) {
-        return unitOfWork.inTransaction(() -> lotListQueries.newestFirst(text, offset, Math.min(rowsMax, ROWS_MAX)));
-    }
-
     public ListRows<LotRow> page(ListQuery query) {
         return unitOfWork
                 .inTransaction(() -> lotListQueries.pageIds(query))

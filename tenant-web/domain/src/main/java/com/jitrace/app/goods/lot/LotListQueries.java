@@ -41,10 +41,6 @@ class LotListQueries {
                 Sql.of("production_lot l JOIN product p ON p.id = l.product_id WHERE ?", SqlList.inOrder("l.id", ids)));
     }
 
-    List<DatingLots.LotRow> newestFirst(String text, int offset, int rowsMax) {
-        return read(Sql.of("? ORDER BY l.created_at DESC, l.id LIMIT ? OFFSET ?", source(text, ""), rowsMax, offset));
-    }
-
     private static Sql source(String text, String sort) {
         Sql sums = Sql.of("LEFT JOIN (?) s ON s.lot = l.id", ItemQueries.totalsOfLots(sort.equals("items")));
         return Sql.of(

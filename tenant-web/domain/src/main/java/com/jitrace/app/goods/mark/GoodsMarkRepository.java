@@ -6,11 +6,12 @@ import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import jakarta.ws.rs.Produces;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,9 +29,7 @@ public class GoodsMarkRepository {
     /** For callers that cache what they read here. */
     public static final List<String> TABLES = List.of("goods_mark", "goods_mark_item");
 
-    private static final String ITEMS = "goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id";
-
-    private record Row(int firstIndex, int lastIndex, long markId) {}
+    private record MarkedRange(int firstIndex, int lastIndex, long markId) {}
 
     private final Session session;
 
@@ -47,7 +46,8 @@ public class GoodsMarkRepository {
 
     /** The rows {@code ref, first_index, last_index, mark_id, since} of lost and stolen items. */
     public static Sql lostItems() {
-        return Sql.of("SELECT i.*, m.marked_at AS since FROM " + ITEMS + " WHERE m.mark IN ('LOST', 'STOLEN')");
+        return Sql.of(
+                "SELECT i.*, m.marked_at AS since FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE m.mark IN ('LOST', 'STOLEN')");
     }
 
     /** The same for one mark. */
@@ -58,9 +58,9 @@ public class GoodsMarkRepository {
     /** The condition that a row with {@code ref, item_index, product_id} in this table is about a tester. */
     public static Sql isTester(String table) {
         return Sql.of(
-                "(" + table + ".product_id IN (?) OR EXISTS (SELECT 1 FROM " + ITEMS
-                        + " WHERE m.mark = 'TESTER' AND i.ref = " + table + ".ref AND " + table
-                        + ".item_index BETWEEN i.first_index AND i.last_index))",
+                "(" + table
+                        + ".product_id IN (?) OR EXISTS (SELECT 1 FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE m.mark = 'TESTER' AND i.ref = "
+                        + table + ".ref AND " + table + ".item_index BETWEEN i.first_index AND i.last_index))",
                 testerProducts());
     }
 
@@ -70,8 +70,7 @@ public class GoodsMarkRepository {
 
     public GoodsMark of(String ref, int index, String productId) {
         return GoodsMark.valueOf(Sql.of(
-                        "SELECT COALESCE((SELECT m.mark FROM " + ITEMS
-                                + " WHERE i.ref = ? AND i.first_index <= ? AND i.last_index >= ? LIMIT 1), IF(? IN (?), 'TESTER', 'NONE'))",
+                        "SELECT COALESCE((SELECT m.mark FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE i.ref = ? AND i.first_index <= ? AND i.last_index >= ? LIMIT 1), IF(? IN (?), 'TESTER', 'NONE'))",
                         ref,
                         index,
                         index,
@@ -96,40 +95,23 @@ public class GoodsMarkRepository {
 
     /** The losses of which some items are not found yet. */
     public List<MarkedGoods> losses() {
-        return where(Sql.of("lifted_at = 0 AND mark IN ('LOST', 'STOLEN')"));
+        return rowsWhere(Sql.of("lifted_at = 0 AND mark IN ('LOST', 'STOLEN')")).list(session, MarkedGoods.class);
     }
 
-    /** Those in force come first. */
-    List<MarkedGoods> newestFirst(Sql limit) {
-        return where(Sql.of("TRUE ORDER BY lifted_at > 0, id DESC ?", limit));
-    }
-
-    Optional<MarkedGoods> find(long id) {
-        return where(Sql.of("id = ?", id)).stream().findFirst();
-    }
-
-    List<MarkedGoods> where(Sql condition) {
+    /** The columns of {@link MarkedGoods} for the marks that meet a condition. */
+    private static Sql rowsWhere(Sql condition) {
         return Sql.of(
-                        "SELECT m.*, (SELECT COALESCE(SUM(last_index - first_index + 1), 0) FROM goods_mark_item WHERE mark_id = m.id) AS items"
-                                + " FROM goods_mark m WHERE ?",
-                        condition)
-                .list(session, MarkedGoods.class);
+                "SELECT m.*, (SELECT COALESCE(SUM(last_index - first_index + 1), 0) FROM goods_mark_item WHERE mark_id = m.id) AS items"
+                        + " FROM goods_mark m WHERE ?",
+                condition);
     }
 
     /** Stores a new statement about items that have no mark, and returns its id. */
     public long add(MarkedGoods marked, Pieces items) {
-        long id = Sql.of(
-                        "INSERT INTO goods_mark (mark, product_id, title, words, who, marked_at) VALUES (?)",
-                        List.of(
-                                marked.mark().name(),
-                                marked.productId(),
-                                marked.title(),
-                                marked.words(),
-                                marked.who(),
-                                marked.markedAt()))
-                .insertedId(session);
-        insert(id, items);
-        return id;
+        GoodsMarkEntity mark = new GoodsMarkEntity(marked);
+        session.persist(mark);
+        insert(mark.getId(), items);
+        return mark.getId();
     }
 
     /** Takes their marks from these items, and returns how many had one. */
@@ -139,10 +121,10 @@ public class GoodsMarkRepository {
             Map<Long, List<Pieces.Stretch>> byMark = Sql.of(
                             "SELECT first_index, last_index, mark_id FROM goods_mark_item WHERE ref = ? FOR UPDATE",
                             ref)
-                    .list(session, Row.class)
+                    .list(session, MarkedRange.class)
                     .stream()
                     .collect(Collectors.groupingBy(
-                            Row::markId,
+                            MarkedRange::markId,
                             Collectors.mapping(
                                     row -> new Pieces.Stretch(ref, new Run.Span(row.firstIndex(), row.lastIndex())),
                                     Collectors.toList())));
@@ -162,15 +144,23 @@ public class GoodsMarkRepository {
 
     /** False if the product had no mark. */
     boolean remove(String productId, long now) {
-        List<MarkedGoods> marks = where(Sql.of("product_id = ? AND product_id <> '' AND lifted_at = 0", productId));
-        marks.forEach(mark -> lift(mark.id(), now));
+        List<Long> marks = Sql.of(
+                        "SELECT id FROM goods_mark WHERE product_id = ? AND product_id <> '' AND lifted_at = 0",
+                        productId)
+                .list(session, row -> row.getLong("id"));
+        marks.forEach(id -> lift(id, now));
         return !marks.isEmpty();
     }
 
+    Optional<GoodsMarkEntity> find(long id) {
+        return Optional.ofNullable(session.find(GoodsMarkEntity.class, id));
+    }
+
+    /** It locks the items before their mark, as {@link #remove(Pieces, long)} does. */
     void lift(long id, long now) {
         Sql.of("DELETE FROM goods_mark_item WHERE mark_id = ?", id).execute(session);
-        Sql.of("UPDATE goods_mark SET lifted_at = ? WHERE id = ? AND lifted_at = 0", now, id)
-                .execute(session);
+        RowLocks.lock(session, GoodsMarkEntity.class, id).ifPresent(mark -> mark.lift(now));
+        session.flush();
     }
 
     private void insert(long id, Pieces items) {
@@ -196,11 +186,7 @@ public class GoodsMarkRepository {
     }
 
     List<MarkedGoods> findInOrder(List<String> ids) {
-        return this.where(SqlList.inOrder("id", ids));
-    }
-
-    List<MarkedGoods> list(int rowsMax, int offset) {
-        return this.newestFirst(Sql.of("LIMIT ? OFFSET ?", rowsMax, offset));
+        return rowsWhere(SqlList.inOrder("id", ids)).list(session, MarkedGoods.class);
     }
 
     @Produces

@@ -117,10 +117,10 @@ public class MarkingGoods {
     /** Lifts a statement from all its goods; false if there is none with this id. */
     public boolean lift(long id) {
         return unitOfWork.inTransaction(() -> {
-            Optional<MarkedGoods> found = goodsMarkRepository.find(id);
-            found.filter(marked -> marked.liftedAt() == 0).ifPresent(marked -> {
+            Optional<GoodsMarkEntity> found = goodsMarkRepository.find(id);
+            found.filter(GoodsMarkEntity::isInForce).ifPresent(marked -> {
                 goodsMarkRepository.lift(id, unitOfWork.now());
-                publish(GoodsMark.NONE, marked.title());
+                publish(GoodsMark.NONE, marked.getTitle());
             });
             return found.isPresent();
         });
@@ -131,10 +131,6 @@ public class MarkingGoods {
         return unitOfWork
                 .inTransaction(() -> goodsMarkRepository.pageIds(query))
                 .load(ids -> unitOfWork.inTransaction(() -> goodsMarkRepository.findInOrder(ids)));
-    }
-
-    public List<MarkedGoods> list(int offset, int rowsMax) {
-        return unitOfWork.inTransaction(() -> goodsMarkRepository.list(rowsMax, offset));
     }
 
     private void publish(GoodsMark mark, String title) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** Reads and writes the tables {@code media_file} and {@code media_part} in the open database. */
+/** Finds an organisation's files and their parts. {@link MediaFileRepository} adds and deletes them. */
 @Dependent
 public class MediaCleanupRepository {
 
@@ -40,12 +40,12 @@ public class MediaCleanupRepository {
                 .collect(Collectors.toMap(MediaFile::hash, file -> file));
     }
 
-    List<MediaFile> documents(int listedMax) {
+    List<MediaFile> documents(int rowsMax) {
         return session.createQuery(
                         "from MediaFile f where f.mediaType <> :picture order by f.addedAt desc, f.hash",
                         MediaFile.class)
                 .setParameter("picture", Kind.JPEG.mediaType())
-                .setMaxResults(listedMax)
+                .setMaxResults(rowsMax)
                 .list();
     }
 

@@ -11,22 +11,18 @@ import java.time.Duration;
 import org.hibernate.Session;
 
 /** Stores an organisation's files, in the caller's transaction on its database. A lock lets one transaction at a time add files. */
-final class MediaFileRepository {
+@Dependent
+class MediaFileRepository {
     /** A file that no saved record refers to is deleted after this time, when the next file is added. */
     static final Duration UNNAMED_MAX = Duration.ofDays(7);
 
     private static final int FORGOTTEN_AT_ONCE_MAX = 50;
 
-    private final long now;
-    private final MediaSpace space;
     private final Session session;
 
-    /** Waits for other transactions that are adding files. */
-    MediaFileRepository(Session session, long now) {
+    @Inject
+    MediaFileRepository(Session session) {
         this.session = session;
-
-        this.now = now;
-        this.space = session.find(MediaSpace.class, MediaSpace.ROW, LockModeType.PESSIMISTIC_WRITE);
     }
 
     /**
@@ -37,14 +33,15 @@ final class MediaFileRepository {
      */
     record Item(String hash, Kind kind, long bytes, String by) {}
 
-    /** Stores the file; false when there is not enough space. The same file twice is stored once. */
-    boolean put(Item item, InputStream content) {
+    /** Stores the file; false when there is not enough space. The same file twice is stored once. Waits for other transactions that add files. */
+    boolean put(Item item, InputStream content, long now) {
+        MediaSpace space = session.find(MediaSpace.class, MediaSpace.ROW, LockModeType.PESSIMISTIC_WRITE);
         MediaFile known = session.find(MediaFile.class, item.hash());
         if (known != null) {
             known.takenAgain(now);
             return true;
         }
-        forget();
+        forget(space, now);
         if (space.bytes() + item.bytes() > TakingFiles.SPACE_BYTES_MAX) {
             return false;
         }
@@ -65,7 +62,7 @@ final class MediaFileRepository {
     }
 
     /** Deletes old files to which no saved record refers. */
-    private void forget() {
+    private void forget(MediaSpace space, long now) {
         long before = now - UNNAMED_MAX.toMillis();
         session.createQuery(
                         "from MediaFile f where f.namedAt = 0 and f.keptAt = 0 and f.addedAt < :before",
@@ -82,20 +79,5 @@ final class MediaFileRepository {
                     session.remove(file);
                     space.free(file.bytes());
                 });
-    }
-
-    /** Holds what each {@link MediaFileRepository} needs, so that its callers do not. */
-    @Dependent
-    static class Factory {
-        private final Session session;
-
-        @Inject
-        Factory(Session session) {
-            this.session = session;
-        }
-
-        MediaFileRepository create(long now) {
-            return new MediaFileRepository(session, now);
-        }
     }
 }

@@ -17,15 +17,17 @@ class MediaSpaceRepository {
         this.session = session;
     }
 
-    Optional<MediaSpace> lock(int id) {
-        return RowLocks.lock(session, MediaSpace.class, id);
+    MediaSpace lock() {
+        return RowLocks.lock(session, MediaSpace.class, MediaSpace.ROW).orElseThrow();
     }
 
     void flush() {
         session.flush();
     }
 
-    Optional<MediaSpace> find(int id) {
-        return Optional.ofNullable(session.find(MediaSpace.class, id));
+    long usedBytes() {
+        return Optional.ofNullable(session.find(MediaSpace.class, MediaSpace.ROW))
+                .map(MediaSpace::bytes)
+                .orElse(0L);
     }
 }

@@ -18,9 +18,10 @@ public class PictureRepository {
         this.session = session;
     }
 
-    public List<String> storedHash(String picture) {
-        return Sql.of("SELECT hash FROM picture WHERE hash = ?", Sql.ascii(picture))
-                .texts(session);
+    public boolean exists(String hash) {
+        return Sql.of("SELECT hash FROM picture WHERE hash = ?", Sql.ascii(hash))
+                .texts(session)
+                .contains(hash);
     }
 
     Optional<Picture> find(String id) {

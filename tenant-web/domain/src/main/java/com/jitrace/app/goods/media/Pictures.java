@@ -65,7 +65,7 @@ public class Pictures {
         String hash = Hash.over(redrawn.get().jpeg()).hex();
         SmallPicture small = new SmallPicture(hash, Redrawn.small(redrawn.get().jpeg()));
         return databases.inTransaction(who.organisation(), () -> {
-            MediaSpace space = mediaSpaceRepository.lock(MediaSpace.ROW).orElseThrow();
+            MediaSpace space = mediaSpaceRepository.lock();
             if (pictureRepository.find(hash).isEmpty()) {
                 if (!space.addPicture(redrawn.get().jpeg().length)) {
                     return new NoSpace();

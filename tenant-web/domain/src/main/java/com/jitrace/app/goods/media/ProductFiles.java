@@ -38,12 +38,7 @@ public class ProductFiles {
 
     /** Space that the files of an organisation take, in bytes. */
     public long bytes(OrganisationId organisation) {
-        return databases.inTransaction(
-                organisation,
-                () -> mediaSpaceRepository
-                        .find(MediaSpace.ROW)
-                        .map(MediaSpace::bytes)
-                        .orElse(0L));
+        return databases.inTransaction(organisation, mediaSpaceRepository::usedBytes);
     }
 
     public Optional<MediaFile> find(OrganisationId organisation, String hash) {

@@ -28,7 +28,7 @@ public class SharingFiles {
     private final ProductFiles files;
     private final Clock clock;
     private final MediaCleanupRepository mediaCleanupRepository;
-    private final MediaFileRepository.Factory mediaFileRepositoryFactory;
+    private final MediaFileRepository mediaFileRepository;
 
     @Inject
     SharingFiles(
@@ -36,12 +36,12 @@ public class SharingFiles {
             ProductFiles files,
             Clock clock,
             MediaCleanupRepository mediaCleanupRepository,
-            MediaFileRepository.Factory mediaFileRepositoryFactory) {
+            MediaFileRepository mediaFileRepository) {
         this.databases = databases;
         this.files = files;
         this.clock = clock;
         this.mediaCleanupRepository = mediaCleanupRepository;
-        this.mediaFileRepositoryFactory = mediaFileRepositoryFactory;
+        this.mediaFileRepository = mediaFileRepository;
     }
 
     /** Makes {@code to} keep the document with this SHA-256; videos are not shared. */
@@ -84,11 +84,10 @@ public class SharingFiles {
 
     private boolean copy(MediaFile file, byte[] content, OrganisationId to) {
         return databases.inTransaction(to, () -> {
-            boolean room = mediaFileRepositoryFactory
-                    .create(clock.millis())
-                    .put(
-                            new MediaFileRepository.Item(file.hash(), file.kind(), file.bytes(), file.addedBy()),
-                            new ByteArrayInputStream(content));
+            boolean room = mediaFileRepository.put(
+                    new MediaFileRepository.Item(file.hash(), file.kind(), file.bytes(), file.addedBy()),
+                    new ByteArrayInputStream(content),
+                    clock.millis());
             files.keep(file.hash());
             return room;
         });

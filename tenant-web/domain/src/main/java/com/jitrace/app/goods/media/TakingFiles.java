@@ -55,18 +55,14 @@ public class TakingFiles {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
-    private final MediaFileRepository.Factory mediaFileRepositoryFactory;
+    private final MediaFileRepository mediaFileRepository;
 
     @Inject
-    TakingFiles(
-            Databases databases,
-            CurrentUser user,
-            Clock clock,
-            MediaFileRepository.Factory mediaFileRepositoryFactory) {
+    TakingFiles(Databases databases, CurrentUser user, Clock clock, MediaFileRepository mediaFileRepository) {
         this.databases = databases;
         this.user = user;
         this.clock = clock;
-        this.mediaFileRepositoryFactory = mediaFileRepositoryFactory;
+        this.mediaFileRepository = mediaFileRepository;
     }
 
     /** Reads an upload completely and stores it, if it is a complete file of a {@link Kind}. */
@@ -135,11 +131,11 @@ public class TakingFiles {
 
     private Taking keep(SignedIn who, UploadFile spooled, Kind kind) {
         return databases.inTransaction(who.organisation(), () -> {
-            MediaFileRepository shelf = mediaFileRepositoryFactory.create(clock.millis());
             try (InputStream in = Files.newInputStream(spooled.file())) {
-                return shelf.put(
+                return mediaFileRepository.put(
                                 new MediaFileRepository.Item(spooled.hash(), kind, spooled.bytes(), who.accountId()),
-                                in)
+                                in,
+                                clock.millis())
                         ? new Taken(spooled.hash(), kind, spooled.bytes())
                         : new NotTaken(NO_SPACE, SPACE_BYTES_MAX >> 20);
             } catch (IOException e) {

@@ -33,7 +33,7 @@ class ActionChecks {
     private final Databases databases;
     private final Partners partners;
     private final LotRepository lotRepository;
-    private final LaterReturnQueries laterReturnQueries;
+    private final LaterReturnValidator laterReturnValidator;
     private final ShipmentSteps shipments;
     private final Organisations organisations;
 
@@ -42,7 +42,7 @@ class ActionChecks {
             Databases databases,
             Partners partners,
             LotRepository lotRepository,
-            LaterReturnQueries laterReturnQueries,
+            LaterReturnValidator laterReturnValidator,
             ShipmentSteps shipments,
             Organisations organisations) {
         this.organisations = organisations;
@@ -50,7 +50,7 @@ class ActionChecks {
         this.databases = databases;
         this.partners = partners;
         this.lotRepository = lotRepository;
-        this.laterReturnQueries = laterReturnQueries;
+        this.laterReturnValidator = laterReturnValidator;
     }
 
     void check(Draft draft, StepRound round) {
@@ -68,7 +68,7 @@ class ActionChecks {
             refusals.forEach(one::refuse);
         }
         shipments.check(round);
-        laterReturnQueries.refuseOlderSales(draft.self, round);
+        laterReturnValidator.refuseOlderSales(draft.self, round);
     }
 
     private Optional<Refusal> ofRelease(Draft draft, PlannedStep one, Action.Release release) {

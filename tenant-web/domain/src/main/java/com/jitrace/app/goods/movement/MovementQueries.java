@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Reads what planning a movement needs of the read model. */
 @Dependent
 class MovementQueries {
 
@@ -40,9 +40,10 @@ class MovementQueries {
         return new LastSteps(last.of(items));
     }
 
-    long rightsToRelease() {
+    boolean hasAuthorisationToRelease() {
         return Sql.of("SELECT ?", ReadModelQueries.anyAuthorisationFor(Act.RELEASE.written()))
-                .number(session);
+                        .number(session)
+                == 1;
     }
 
     List<ItemRun> runsOfPartners(Set<String> partners) {

@@ -59,8 +59,7 @@ public class MovementRoles {
     }
 
     private boolean isContractManufacturer(UnitOfWork unitOfWork) {
-        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> movementQueries.rightsToRelease())
-                == 1;
+        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), movementQueries::hasAuthorisationToRelease);
     }
 
     public void require(UnitOfWork unitOfWork, Act act) {

@@ -9,8 +9,8 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import jakarta.ws.rs.Produces;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -66,10 +66,6 @@ class TagRangeRepository {
     @Produces
     static FeatureUse useOfTagRange() {
         return new FeatureUse(Feature.TAGS, "SELECT 1 FROM tag_range");
-    }
-
-    List<TaggingItems.TagRange> newestFirst(int offset, int rowsMax) {
-        return where(Sql.of("TRUE ORDER BY created_at DESC, id LIMIT ? OFFSET ?", rowsMax, offset));
     }
 
     /** In the order of the ids. */

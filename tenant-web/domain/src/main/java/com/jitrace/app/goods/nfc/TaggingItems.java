@@ -25,7 +25,6 @@ import com.jitrace.chain.block.Executed;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -92,12 +91,6 @@ public class TaggingItems implements Decidable {
                 CanonicalJson.EMPTY.with("batch", ref).with("count", count).with("first", items.first());
         return new Asked(unitOfWork.inTransaction(
                 () -> twoPersons.ask(new Question(kind(), ref, content)).id()));
-    }
-
-    /** Newest first. */
-    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public List<TagRange> list(int offset, int rowsMax) {
-        return unitOfWork.inTransaction(() -> tagRangeRepository.newestFirst(offset, rowsMax));
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})

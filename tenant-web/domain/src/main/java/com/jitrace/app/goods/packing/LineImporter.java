@@ -171,7 +171,7 @@ public class LineImporter implements Importer {
 
     /** A file that was sent twice has two jobs, which pass their checks side by side. They take turns by locking one row, and the second stops here. */
     private Optional<String> takenMeanwhile(Set<String> cases, Map<String, String> before) {
-        packingFileRepository.insert();
+        packingFileRepository.takeTurn();
         return unitLabelRepository.units(cases).keySet().stream()
                 .filter(number -> !before.containsKey(number))
                 .findFirst();
@@ -181,11 +181,11 @@ public class LineImporter implements Importer {
     @Override
     public Table adopt(CanonicalJson parameters) {
         List<String> header = List.of(LineFile.CODE, LineFile.CASE, LineFile.PALLET, ReleaseColumns.LOT);
-        List<List<String>> rows = packingFileRepository.content(parameters).stream()
+        List<List<String>> rows = packingFileRepository.content(parameters.text("file")).stream()
                 .flatMap(String::lines)
                 .map(row -> List.of(row.split(",", header.size() + 1)))
                 .toList();
-        packingFileRepository.delete(parameters);
+        packingFileRepository.delete(parameters.text("file"));
         return new Table(
                 header,
                 rows.stream().map(row -> row.subList(1, row.size())).toList(),

@@ -40,7 +40,7 @@ public class PackingByScans {
     private final RecordingMovements movements;
     private final NumberingUnits numbers;
     private final MovementRoles movementRoles;
-    private final PackingStationRepository.Factory packingStationRepositoryFactory;
+    private final PackingStationRepository packingStationRepository;
 
     @Inject
     PackingByScans(
@@ -49,18 +49,19 @@ public class PackingByScans {
             RecordingMovements movements,
             NumberingUnits numbers,
             MovementRoles movementRoles,
-            PackingStationRepository.Factory packingStationRepositoryFactory) {
+            PackingStationRepository packingStationRepository) {
         this.unitOfWork = unitOfWork;
         this.checking = checking;
         this.movements = movements;
         this.numbers = numbers;
         this.movementRoles = movementRoles;
-        this.packingStationRepositoryFactory = packingStationRepositoryFactory;
+        this.packingStationRepository = packingStationRepository;
     }
 
     /** The signed-in person's station. */
     public Optional<Station> station() {
-        return unitOfWork.inTransaction(() -> row().read());
+        return unitOfWork.inTransaction(
+                () -> packingStationRepository.lock(unitOfWork.user().accountId()));
     }
 
     /** What is printed on the items of the open case. */
@@ -82,12 +83,13 @@ public class PackingByScans {
             return refused("line.no-numbers");
         }
         return unitOfWork.inTransaction(() -> {
-            if (row().read().isPresent()) {
+            if (packingStationRepository.lock(unitOfWork.user().accountId()).isPresent()) {
                 return refused("line.started");
             }
-            row().write(
-                            new Station(setup, Station.Awaited.ITEM, List.of(), LotDays.NONE, List.of(), List.of()),
-                            unitOfWork.now());
+            packingStationRepository.store(
+                    unitOfWork.user().accountId(),
+                    new Station(setup, Station.Awaited.ITEM, List.of(), LotDays.NONE, List.of(), List.of()),
+                    unitOfWork.now());
             return List.of();
         });
     }
@@ -130,7 +132,7 @@ public class PackingByScans {
     /** Ends the work. The items of an open case stay unpacked, and the cases of an open pallet stay without one. */
     public void finish() {
         unitOfWork.inTransaction(() -> {
-            row().delete();
+            packingStationRepository.delete(unitOfWork.user().accountId());
             return true;
         });
     }
@@ -207,10 +209,10 @@ public class PackingByScans {
     /** Stores the next state together with its records, and then numbers a unit that has become full. */
     private List<Refusal> advance(Station from, Station to, List<CheckedSteps> lists) {
         List<Refusal> refusals = movements.recordAll(lists, () -> {
-            if (!row().read().equals(Optional.of(from))) {
+            if (!packingStationRepository.lock(unitOfWork.user().accountId()).equals(Optional.of(from))) {
                 return Optional.of(new Refusal("", "line.two-scanners"));
             }
-            row().write(to, unitOfWork.now());
+            packingStationRepository.store(unitOfWork.user().accountId(), to, unitOfWork.now());
             return Optional.empty();
         });
         if (!refusals.isEmpty()
@@ -226,10 +228,6 @@ public class PackingByScans {
 
     private List<Refusal> atStation(Function<Station, List<Refusal>> step) {
         return station().map(step).orElseGet(() -> refused("line.not-started"));
-    }
-
-    private PackingStationRepository row() {
-        return packingStationRepositoryFactory.create(unitOfWork.user().accountId());
     }
 
     private static List<Refusal> refused(String code, Object... arguments) {

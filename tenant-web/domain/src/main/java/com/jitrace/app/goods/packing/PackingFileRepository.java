@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.packing;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -18,17 +17,17 @@ class PackingFileRepository {
         this.session = session;
     }
 
-    void insert() {
+    /** Waits for other transactions that have called it, by locking one row. */
+    void takeTurn() {
         Sql.of("INSERT INTO packing_file (id, content) VALUES ('turn', '') ON DUPLICATE KEY UPDATE id = id")
                 .execute(session);
     }
 
-    List<String> content(CanonicalJson parameters) {
-        return Sql.of("SELECT content FROM packing_file WHERE id = ?", parameters.text("file"))
-                .texts(session);
+    List<String> content(String id) {
+        return Sql.of("SELECT content FROM packing_file WHERE id = ?", id).texts(session);
     }
 
-    void delete(CanonicalJson parameters) {
-        Sql.of("DELETE FROM packing_file WHERE id = ?", parameters.text("file")).execute(session);
+    void delete(String id) {
+        Sql.of("DELETE FROM packing_file WHERE id = ?", id).execute(session);
     }
 }

@@ -16,17 +16,24 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** The stored station of one account; in the caller's transaction. */
-record PackingStationRepository(Session session, String account) {
-    /** Locks it too. */
-    Optional<Station> read() {
+/** The stored station of each account; in the caller's transaction. */
+@Dependent
+class PackingStationRepository {
+    private final Session session;
+
+    @Inject
+    PackingStationRepository(Session session) {
+        this.session = session;
+    }
+
+    Optional<Station> lock(String account) {
         return Sql.of("SELECT * FROM packing_station WHERE account_id = ? FOR UPDATE", account)
                 .list(session, PackingStationRepository::station)
                 .stream()
                 .findFirst();
     }
 
-    void write(Station station, long now) {
+    void store(String account, Station station, long now) {
         Station.Setup setup = station.setup();
         Sql.of(
                         "REPLACE INTO packing_station (account_id, items_per_case, cases_per_pallet, numbered, lot, region, city, awaits, items, made_on, expires_on, best_before, cases, closed, changed_at) VALUES (?)",
@@ -49,7 +56,7 @@ record PackingStationRepository(Session session, String account) {
                 .execute(session);
     }
 
-    void delete() {
+    void delete(String account) {
         Sql.of("DELETE FROM packing_station WHERE account_id = ?", account).execute(session);
     }
 
@@ -76,20 +83,5 @@ record PackingStationRepository(Session session, String account) {
         return text.isEmpty()
                 ? List.of()
                 : Arrays.stream(text.split(" ")).map(value).toList();
-    }
-
-    /** Holds what each {@link PackingStationRepository} needs, so that its callers do not. */
-    @Dependent
-    static class Factory {
-        private final Session session;
-
-        @Inject
-        Factory(Session session) {
-            this.session = session;
-        }
-
-        PackingStationRepository create(String account) {
-            return new PackingStationRepository(session, account);
-        }
     }
 }

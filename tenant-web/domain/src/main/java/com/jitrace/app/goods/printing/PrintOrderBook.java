@@ -53,12 +53,8 @@ class PrintOrderBook {
     }
 
     /** Newest first. */
-    List<PrintOrder> list(Filter filter, int offset, int rowsMax) {
-        return newestFirst(filter, (long) offset + rowsMax)
-                .skip(offset)
-                .limit(rowsMax)
-                .map(this::order)
-                .toList();
+    List<PrintOrder> list(Filter filter, int rowsMax) {
+        return newestFirst(filter, rowsMax).limit(rowsMax).map(this::order).toList();
     }
 
     ListRows<PrintOrder> page(ListQuery query) {
@@ -92,13 +88,13 @@ class PrintOrderBook {
 
     /** Those of the orders that were placed together with this one whose files the user can download now. */
     List<PrintOrder> readyWith(String id) {
-        return list(new Filter.DownloadableWith(id), 0, CodeOrderImporter.ROWS_MAX).stream()
+        return list(new Filter.DownloadableWith(id), CodeOrderImporter.ROWS_MAX).stream()
                 .filter(order -> order.state() == PrintOrder.PrintState.READY && order.isPrintedBy(user()))
                 .toList();
     }
 
     Optional<PrintOrder> find(String id) {
-        return list(new Filter.WithId(id), 0, 1).stream().findFirst();
+        return list(new Filter.WithId(id), 1).stream().findFirst();
     }
 
     boolean isOwn(PrintOrder order) {

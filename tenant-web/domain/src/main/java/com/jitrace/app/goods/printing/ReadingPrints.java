@@ -17,7 +17,7 @@ import java.util.Optional;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ReadingPrints {
-    public static final int ROWS_MAX = 50;
+    private static final int ROWS_MAX = 50;
 
     /**
      * What the chain says of an order's wasted codes.
@@ -47,13 +47,8 @@ public class ReadingPrints {
         this.printOrderQueries = printOrderQueries;
     }
 
-    /** Newest first. */
-    public List<PrintOrder> list(int offset) {
-        return book.list(new PrintOrderQueries.Filter.Containing(""), offset, ROWS_MAX);
-    }
-
     public List<PrintOrder> ofBatch(String ref) {
-        return book.list(new PrintOrderQueries.Filter.OfBatch(ref), 0, ROWS_MAX);
+        return book.list(new PrintOrderQueries.Filter.OfBatch(ref), ROWS_MAX);
     }
 
     public Optional<PrintOrder> find(String id) {

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.recording;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.util.List;
+import java.util.Optional;
 import org.hibernate.Session;
 
 /** Reads and writes the table {@code last_place} in the open database. */
@@ -17,13 +17,17 @@ class LastPlaceRepository {
         this.session = session;
     }
 
-    List<PlaceInput> find(String accountId) {
+    Optional<PlaceInput> find(String accountId) {
         return Sql.of("SELECT region, city FROM last_place WHERE account_id = ?", accountId)
-                .list(session, row -> new PlaceInput(row.getString("region"), row.getString("city")));
+                .first(session, row -> new PlaceInput(row.getString("region"), row.getString("city")));
     }
 
-    void store(String accountId, String region, String city) {
-        Sql.of("REPLACE INTO last_place (account_id, region, city) VALUES (?, ?, ?)", accountId, region, city)
+    void store(String accountId, PlaceInput place) {
+        Sql.of(
+                        "REPLACE INTO last_place (account_id, region, city) VALUES (?, ?, ?)",
+                        accountId,
+                        place.region(),
+                        place.city())
                 .execute(session);
     }
 }

@@ -66,14 +66,13 @@ public class LastPlaces {
 
     private Optional<PlaceInput> kept() {
         SignedIn who = user.required();
-        return databases.inTransaction(who.organisation(), () -> lastPlaceRepository.find(who.accountId())).stream()
-                .findFirst();
+        return databases.inTransaction(who.organisation(), () -> lastPlaceRepository.find(who.accountId()));
     }
 
     public void keep(PlaceInput place) {
         SignedIn who = user.required();
         databases.inTransaction(who.organisation(), () -> {
-            lastPlaceRepository.store(who.accountId(), place.region(), place.city());
+            lastPlaceRepository.store(who.accountId(), place);
             return true;
         });
     }

@@ -4,7 +4,6 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -72,14 +71,6 @@ public class BrandPhraseRepository {
                 .sortable("language", "language")
                 .sortable("translation", "LEFT(translation, 100)");
         return list.read(session, query, rest -> Sql.of("SELECT * FROM ?", rest).list(session, BrandPhrase.class));
-    }
-
-    List<BrandPhrase> list(int offset) {
-        return Sql.of(
-                        "SELECT * FROM brand_phrase ORDER BY LEFT(original, 100), original_hash, language LIMIT ? OFFSET ?",
-                        ListPage.ROWS_MAX,
-                        offset)
-                .list(session, BrandPhrase.class);
     }
 
     void delete(String id) {

@@ -28,11 +28,6 @@ public class TranslatingPhrases {
         return unitOfWork.inTransaction(() -> brandPhraseRepository.page(query));
     }
 
-    /** One page of them, by their originals. */
-    public List<BrandPhrase> from(int offset) {
-        return unitOfWork.inTransaction(() -> brandPhraseRepository.list(offset));
-    }
-
     /** Returns why nothing was stored. */
     public List<FieldFault> keep(BrandPhrase phrase) {
         if (!phrase.faults().isEmpty()) {

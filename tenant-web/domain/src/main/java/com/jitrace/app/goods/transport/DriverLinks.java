@@ -36,7 +36,6 @@ public class DriverLinks {
     private final WaypointWriter writer;
     private final BaseUrl base;
     private final RandomGenerator random;
-    private final TransportGoodsQueries transportGoodsQueries;
     private final TransportRepository transportRepository;
 
     @Inject
@@ -47,7 +46,6 @@ public class DriverLinks {
             WaypointWriter writer,
             BaseUrl base,
             RandomGenerator random,
-            TransportGoodsQueries transportGoodsQueries,
             TransportRepository transportRepository) {
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
@@ -55,7 +53,6 @@ public class DriverLinks {
         this.writer = writer;
         this.base = base;
         this.random = random;
-        this.transportGoodsQueries = transportGoodsQueries;
         this.transportRepository = transportRepository;
     }
 
@@ -73,7 +70,7 @@ public class DriverLinks {
                     String token = found.transport().id() + found.party() + Secrets.random(random);
                     long until = unitOfWork.now() + VALID_MAX.toMillis();
                     return unitOfWork.inDatabaseOf(found.brand(), () -> {
-                        transportGoodsQueries.setLink(id, token, found.party(), until, maker);
+                        transportRepository.setLink(id, token, found.party(), until, maker);
                         return new DriverLink(new SecretText(base.value() + "/m/#drive/" + token), until);
                     });
                 });
@@ -106,7 +103,7 @@ public class DriverLinks {
                 .flatMap(brand -> unitOfWork.inDatabaseOf(
                         brand,
                         () -> transportRepository
-                                .lockByLink(parts, token, now)
+                                .lockByLink(parts.group(1), token, now)
                                 .map(transport ->
                                         writer.write(transport, positions, Waypoint.WaypointSource.DRIVER, party))));
     }

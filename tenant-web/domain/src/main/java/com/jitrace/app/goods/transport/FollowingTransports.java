@@ -34,7 +34,7 @@ class FollowingTransports implements Subscriber {
     private final Events events;
     private final Clock clock;
     private final TransportRepository transportRepository;
-    private final WaypointRepository.Factory waypointRepositoryFactory;
+    private final WaypointRepository waypointRepository;
     private final ItemEventRepository itemEventRepository;
 
     @Inject
@@ -43,13 +43,13 @@ class FollowingTransports implements Subscriber {
             Events events,
             Clock clock,
             TransportRepository transportRepository,
-            WaypointRepository.Factory waypointRepositoryFactory,
+            WaypointRepository waypointRepository,
             ItemEventRepository itemEventRepository) {
         this.databases = databases;
         this.events = events;
         this.clock = clock;
         this.transportRepository = transportRepository;
-        this.waypointRepositoryFactory = waypointRepositoryFactory;
+        this.waypointRepository = waypointRepository;
         this.itemEventRepository = itemEventRepository;
     }
 
@@ -137,7 +137,7 @@ class FollowingTransports implements Subscriber {
 
     private int distanceKm(Transport transport, ItemEvent receipt) {
         return ImplausibleTravel.distanceKm(
-                waypointRepositoryFactory.create(transport.id()).thinned(transport, COMPARED_POINTS_MAX).stream()
+                waypointRepository.thinned(transport, COMPARED_POINTS_MAX).stream()
                         .map(Waypoint::fix)
                         .toList(),
                 new ImplausibleTravel.Step(receipt.region(), receipt.happenedAt()),

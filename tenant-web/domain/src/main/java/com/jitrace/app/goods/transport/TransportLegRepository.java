@@ -33,16 +33,14 @@ class TransportLegRepository {
 
     private final Session session;
     private final TransportRepository transportRepository;
-    private final WaypointRepository.Factory waypointRepositoryFactory;
+    private final WaypointRepository waypointRepository;
 
     @Inject
     TransportLegRepository(
-            Session session,
-            TransportRepository transportRepository,
-            WaypointRepository.Factory waypointRepositoryFactory) {
+            Session session, TransportRepository transportRepository, WaypointRepository waypointRepository) {
         this.session = session;
         this.transportRepository = transportRepository;
-        this.waypointRepositoryFactory = waypointRepositoryFactory;
+        this.waypointRepository = waypointRepository;
     }
 
     /** Puts the new points of each transport into a leg, and the legs' hashes into one list that is then due for the chain. */
@@ -83,8 +81,7 @@ class TransportLegRepository {
                                 now))
                         .toList(),
                 "");
-        legs.forEach(leg ->
-                transportRepository.set(leg.of().id(), "sealed = points, seal_due = 0, last_leg = ?", leg.hash()));
+        legs.forEach(leg -> transportRepository.markSealed(leg.of().id(), leg.hash()));
     }
 
     private NewLeg nextLeg(Unsealed transport, String salt) {
@@ -114,13 +111,9 @@ class TransportLegRepository {
     private byte[] document(CanonicalJson head, String transport, int after, int last) {
         return head.with(
                         "points",
-                        new Json.Array(
-                                waypointRepositoryFactory
-                                        .create(transport)
-                                        .where("number > ? AND number <= ? ORDER BY number", after, last)
-                                        .stream()
-                                        .<Json>map(Waypoint::json)
-                                        .toList()))
+                        new Json.Array(waypointRepository.numbered(transport, after, last).stream()
+                                .<Json>map(Waypoint::json)
+                                .toList()))
                 .canonical();
     }
 
@@ -164,11 +157,11 @@ class TransportLegRepository {
         return new ProvingWays.WayProof(leaves, documents);
     }
 
-    List<OpenNote> lockDueNotes(long now, int notesPerRunMax) {
+    List<OpenNote> lockDueNotes(long now, int rowsMax) {
         return Sql.of(
                         "SELECT hash, outbox_id FROM transport_note WHERE leaf_index = 0 AND due_at <= ? LIMIT ? FOR UPDATE",
                         now,
-                        notesPerRunMax)
+                        rowsMax)
                 .list(session, OpenNote.class);
     }
 

@@ -39,7 +39,7 @@ public class TransportQueries {
     private final VisibleTransportQueries visibleTransportQueries;
     private final TransportLegRepository transportLegRepository;
     private final TransportRepository transportRepository;
-    private final WaypointRepository.Factory waypointRepositoryFactory;
+    private final WaypointRepository waypointRepository;
 
     @Inject
     TransportQueries(
@@ -47,12 +47,12 @@ public class TransportQueries {
             VisibleTransportQueries visibleTransportQueries,
             TransportLegRepository transportLegRepository,
             TransportRepository transportRepository,
-            WaypointRepository.Factory waypointRepositoryFactory) {
+            WaypointRepository waypointRepository) {
         this.unitOfWork = unitOfWork;
         this.visibleTransportQueries = visibleTransportQueries;
         this.transportLegRepository = transportLegRepository;
         this.transportRepository = transportRepository;
-        this.waypointRepositoryFactory = waypointRepositoryFactory;
+        this.waypointRepository = waypointRepository;
     }
 
     /** Newest first; the text is a part of a tracking number or of a company's name, or "". */
@@ -90,7 +90,7 @@ public class TransportQueries {
                                 found.asForwarder()
                                         ? Pieces.NONE
                                         : TransportItems.pieces(transportRepository.items(id)),
-                                waypointRepositoryFactory.create(id).thinned(found.transport(), DRAWN_POINTS_MAX),
+                                waypointRepository.thinned(found.transport(), DRAWN_POINTS_MAX),
                                 transportLegRepository.certifiedPoints(id))));
     }
 
@@ -100,10 +100,7 @@ public class TransportQueries {
                 .find(id)
                 .map(found -> unitOfWork.readDatabaseOf(found.brand(), () -> {
                     int certified = transportLegRepository.certifiedPoints(id);
-                    return waypointRepositoryFactory
-                            .create(id)
-                            .where("number > ? ORDER BY number LIMIT ?", offset, WAYPOINT_ROWS_MAX)
-                            .stream()
+                    return waypointRepository.inOrderOfArrival(id, offset, WAYPOINT_ROWS_MAX).stream()
                             .map(point -> Map.entry(point, point.number() <= certified))
                             .toList();
                 }));

@@ -6,19 +6,19 @@ import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.GrantorFactQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.projection.EntryCertified;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import jakarta.ws.rs.Produces;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
@@ -88,7 +88,7 @@ public class TransportRepository {
         return Sql.of("SELECT * FROM transport_item WHERE transport_id = ?", id).list(session, TransportItems.class);
     }
 
-    void set(String id, String columns, Object... values) {
+    private void set(String id, String columns, Object... values) {
         Sql.of("UPDATE transport SET ? WHERE id = ?", Sql.of(columns, values), id)
                 .execute(session);
     }
@@ -147,6 +147,38 @@ public class TransportRepository {
         set(id, "received_at = ?, received_in = ?, receipt_km = ?", receivedAt, region, receiptKm);
     }
 
+    void setLink(String id, String token, String party, long until, Grantor maker) {
+        set(
+                id,
+                "token_hash = ?, link_party = ?, link_until = ?, ?",
+                Secrets.sha256(token),
+                party,
+                until,
+                GrantorFactQueries.assignments(maker));
+    }
+
+    void setLastPosition(Transport transport, Waypoint last, int jumpKm, long sealDue) {
+        Sql position = last.takenAt() < transport.lastAt()
+                ? Sql.of("")
+                : Sql.of(
+                        ", last_at = ?, last_latitude = ?, last_longitude = ?, last_accuracy = ?",
+                        last.takenAt(),
+                        last.latitude(),
+                        last.longitude(),
+                        last.accuracy());
+        set(
+                transport.id(),
+                "points = ?, jump_km = ?, seal_due = IF(seal_due = 0, ?, seal_due) ?",
+                last.number(),
+                jumpKm,
+                sealDue,
+                position);
+    }
+
+    void markSealed(String id, String lastLeg) {
+        set(id, "sealed = points, seal_due = 0, last_leg = ?", lastLeg);
+    }
+
     /** Its last points are committed at once. */
     void end(String id, long now) {
         set(id, "ends_at = LEAST(ends_at, ?), seal_due = LEAST(seal_due, ?)", now, now);
@@ -171,19 +203,19 @@ public class TransportRepository {
         return first.number(session);
     }
 
-    List<String> dueForSealing(long now, int legsPerRunMax) {
-        return Sql.of("SELECT id FROM transport WHERE seal_due BETWEEN 1 AND ? LIMIT ?", now, legsPerRunMax)
+    List<String> dueForSealing(long now, int rowsMax) {
+        return Sql.of("SELECT id FROM transport WHERE seal_due BETWEEN 1 AND ? LIMIT ?", now, rowsMax)
                 .texts(session);
     }
 
-    Optional<Transport> lockByLink(Matcher parts, String token, long now) {
+    Optional<Transport> lockByLink(String id, String token, long now) {
         Sql opened = Sql.of(
                 "id = ? AND token_hash = ? AND link_until > ? AND ends_at > ? FOR UPDATE",
-                parts.group(1),
+                id,
                 Secrets.sha256(token),
                 now,
                 now - Transport.LATE_POINTS_WITHIN.toMillis());
-        return this.where(opened).stream().findFirst();
+        return where(opened).stream().findFirst();
     }
 
     List<String> carryingEntries(List<StoredEvent> entries, long now) {

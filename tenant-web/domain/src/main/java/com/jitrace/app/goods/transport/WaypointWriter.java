@@ -25,19 +25,19 @@ class WaypointWriter {
 
     private final Events events;
     private final Clock clock;
-    private final TransportGoodsQueries transportGoodsQueries;
-    private final WaypointRepository.Factory waypointRepositoryFactory;
+    private final WaypointRepository waypointRepository;
+    private final TransportRepository transportRepository;
 
     @Inject
     WaypointWriter(
             Events events,
             Clock clock,
-            TransportGoodsQueries transportGoodsQueries,
-            WaypointRepository.Factory waypointRepositoryFactory) {
+            WaypointRepository waypointRepository,
+            TransportRepository transportRepository) {
         this.events = events;
         this.clock = clock;
-        this.transportGoodsQueries = transportGoodsQueries;
-        this.waypointRepositoryFactory = waypointRepositoryFactory;
+        this.waypointRepository = waypointRepository;
+        this.transportRepository = transportRepository;
     }
 
     /** @param transport locked by the caller */
@@ -92,7 +92,7 @@ class WaypointWriter {
     private NavigableMap<Long, Fix> known(Transport transport, long from, long until) {
         Stream<Fix> near = from >= transport.lastAt()
                 ? transport.last().stream()
-                : waypointRepositoryFactory.create(transport.id()).around(from, until).stream()
+                : waypointRepository.around(transport.id(), from, until).stream()
                         .map(Waypoint::fix);
         return new TreeMap<>(near.collect(Collectors.toMap(WaypointWriter::minute, fix -> fix)));
     }
@@ -110,11 +110,11 @@ class WaypointWriter {
     }
 
     private void store(Transport transport, List<Waypoint> added, long now) {
-        waypointRepositoryFactory.create(transport.id()).insert(added);
+        waypointRepository.insert(transport.id(), added);
         Waypoint last = added.getLast();
         int jumpKm = added.stream().mapToInt(Waypoint::jumpKm).reduce(transport.jumpKm(), Math::max);
 
-        transportGoodsQueries.setLastPosition(last, transport, transport.id(), jumpKm, now);
+        transportRepository.setLastPosition(transport, last, jumpKm, AnchoringWaypoints.nextTime(now));
         if (jumpKm > transport.jumpKm()) {
             events.publish(new TransportJudged(
                     transport.id(), last.number(), jumpKm, transport.receiptKm(), !transport.isImplausible()));

@@ -43,12 +43,6 @@ public class PackFindingQueries {
         this.session = session;
     }
 
-    /** Newest first. */
-    public List<StoredFinding> list(int offset, int rowsMax) {
-        return unitOfWork.inTransaction(() -> rows(Sql.of(
-                "pack_finding ORDER BY " + NEWEST_FIRST + " LIMIT ? OFFSET ?", Math.min(rowsMax, ROWS_MAX), offset)));
-    }
-
     private List<StoredFinding> rows(Sql source) {
         return Sql.of("SELECT pack, severity, code, text_en, text_zh, goods, items, author, found_at FROM ?", source)
                 .list(
@@ -74,6 +68,6 @@ public class PackFindingQueries {
                 .sortable("goods", "goods")
                 .sortable("items", "items")
                 .sortable("when", "found_at");
-        return unitOfWork.inTransaction(() -> list.read(session, query, rest -> rows(rest)));
+        return unitOfWork.inTransaction(() -> list.read(session, query, this::rows));
     }
 }

@@ -19,7 +19,7 @@ class PackFindingRepository {
         this.session = session;
     }
 
-    void add(ItemEvent step, PackFinding finding, String name, int count) {
+    void add(ItemEvent step, PackFinding finding, String goods, int items) {
         Sql.insert(
                 session,
                 "INSERT INTO pack_finding (leaf_index, pack, code, severity, text_en, text_zh, goods, items, author, found_at)",
@@ -30,8 +30,8 @@ class PackFindingRepository {
                         finding.severity().name(),
                         finding.text().english(),
                         finding.text().chinese(),
-                        name,
-                        count,
+                        goods,
+                        items,
                         step.author(),
                         step.blockTime())),
                 " ON DUPLICATE KEY UPDATE items = items + VALUES(items)");

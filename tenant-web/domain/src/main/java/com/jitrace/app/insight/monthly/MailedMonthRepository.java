@@ -20,9 +20,7 @@ class MailedMonthRepository {
 
     Optional<YearMonth> latest() {
         return Sql.of("SELECT iso_month FROM mailed_month ORDER BY iso_month DESC LIMIT 1")
-                .first(
-                        session,
-                        row -> YearMonth.parse(row.getString("iso_month")).plusMonths(1));
+                .first(session, row -> YearMonth.parse(row.getString("iso_month")));
     }
 
     void insert(YearMonth month) {

@@ -77,6 +77,7 @@ class MailingMonthlyReports implements Chore {
             ZoneId zone = siteQueries.zone();
             YearMonth next = mailedMonthRepository
                     .latest()
+                    .map(mailed -> mailed.plusMonths(1))
                     .orElseGet(() -> YearMonth.from(
                             Instant.ofEpochMilli(brand.get().createdAt()).atZone(zone)));
             return MonthQueries.start(next.plusMonths(1), zone) + AFTER_MIDNIGHT.toMillis();

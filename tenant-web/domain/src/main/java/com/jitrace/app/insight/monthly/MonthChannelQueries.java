@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 record MonthChannelQueries(
         ChannelQueries.Factory channelQueriesFactory,
         ScanAnalysisQueries scanAnalysisQueries,
-        MonthUnsealingQueries.Factory monthUnsealingQueriesFactory,
+        MonthUnsealingQueries monthUnsealingQueries,
         YearMonth month,
         ZoneId zone) {
 
@@ -38,8 +38,7 @@ record MonthChannelQueries(
                 new ChannelFilter(month.lengthOfMonth(), "", "", ""),
                 month.atEndOfMonth().toEpochDay());
         Map<String, PlaceScans> regions = sums(scanAnalysisQueries.byRegion(month), channels.places());
-        Map<String, Long> opened =
-                monthUnsealingQueriesFactory.create(month, zone).byArea();
+        Map<String, Long> opened = monthUnsealingQueries.byArea(month, zone);
         opened.forEach((area, items) -> regions.merge(Areas.region(area), PlaceScans.ofSold(items), PlaceScans::plus));
         regions.keySet().removeIf(place -> !Regions.known(place));
         Map<String, PlaceScans> cities = sums(scanAnalysisQueries.byCity(month), channels.cities());
@@ -77,21 +76,21 @@ record MonthChannelQueries(
     static class Factory {
         private final ChannelQueries.Factory channelQueriesFactory;
         private final ScanAnalysisQueries scanAnalysisQueries;
-        private final MonthUnsealingQueries.Factory monthUnsealingQueriesFactory;
+        private final MonthUnsealingQueries monthUnsealingQueries;
 
         @Inject
         Factory(
                 ChannelQueries.Factory channelQueriesFactory,
                 ScanAnalysisQueries scanAnalysisQueries,
-                MonthUnsealingQueries.Factory monthUnsealingQueriesFactory) {
+                MonthUnsealingQueries monthUnsealingQueries) {
             this.channelQueriesFactory = channelQueriesFactory;
             this.scanAnalysisQueries = scanAnalysisQueries;
-            this.monthUnsealingQueriesFactory = monthUnsealingQueriesFactory;
+            this.monthUnsealingQueries = monthUnsealingQueries;
         }
 
         MonthChannelQueries create(YearMonth month, ZoneId zone) {
             return new MonthChannelQueries(
-                    channelQueriesFactory, scanAnalysisQueries, monthUnsealingQueriesFactory, month, zone);
+                    channelQueriesFactory, scanAnalysisQueries, monthUnsealingQueries, month, zone);
         }
     }
 }

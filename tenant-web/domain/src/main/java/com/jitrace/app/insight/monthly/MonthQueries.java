@@ -44,20 +44,20 @@ final class MonthQueries {
     private final Map<String, String> destinations;
     private final AlertRepository alertRepository;
     private final ScanAnalysisQueries scanAnalysisQueries;
-    private final MonthUnsealingQueries.Factory monthUnsealingQueriesFactory;
+    private final MonthUnsealingQueries monthUnsealingQueries;
 
     MonthQueries(
             AlertRepository alertRepository,
             ScanAnalysisQueries scanAnalysisQueries,
             ArrivalQueries.Factory arrivalQueriesFactory,
             StockQueries stockQueries,
-            MonthUnsealingQueries.Factory monthUnsealingQueriesFactory,
+            MonthUnsealingQueries monthUnsealingQueries,
             ItemHistoryQueries itemHistoryQueries,
             YearMonth month,
             ZoneId zone) {
         this.alertRepository = alertRepository;
         this.scanAnalysisQueries = scanAnalysisQueries;
-        this.monthUnsealingQueriesFactory = monthUnsealingQueriesFactory;
+        this.monthUnsealingQueries = monthUnsealingQueries;
 
         this.month = month;
         this.zone = zone;
@@ -94,9 +94,8 @@ final class MonthQueries {
         sums.alerts()
                 .openedByPartner()
                 .forEach((party, cases) -> sums.partners().put(party, new PartnerTrade(0, 0, cases)));
-        monthUnsealingQueriesFactory
-                .create(month.minusMonths(monthsBack), zone)
-                .unsoldByPartner()
+        monthUnsealingQueries
+                .unsoldByPartner(month.minusMonths(monthsBack), zone)
                 .forEach((party, opened) ->
                         sums.partners().merge(party, new PartnerTrade(0, opened, 0), PartnerTrade::plus));
         for (MovedItems one : moved) {
@@ -137,7 +136,7 @@ final class MonthQueries {
         private final AlertRepository alertRepository;
         private final ScanAnalysisQueries scanAnalysisQueries;
         private final ArrivalQueries.Factory arrivalQueriesFactory;
-        private final MonthUnsealingQueries.Factory monthUnsealingQueriesFactory;
+        private final MonthUnsealingQueries monthUnsealingQueries;
         private final ItemHistoryQueries itemHistoryQueries;
         private final StockQueries stockQueries;
 
@@ -146,13 +145,13 @@ final class MonthQueries {
                 AlertRepository alertRepository,
                 ScanAnalysisQueries scanAnalysisQueries,
                 ArrivalQueries.Factory arrivalQueriesFactory,
-                MonthUnsealingQueries.Factory monthUnsealingQueriesFactory,
+                MonthUnsealingQueries monthUnsealingQueries,
                 ItemHistoryQueries itemHistoryQueries,
                 StockQueries stockQueries) {
             this.alertRepository = alertRepository;
             this.scanAnalysisQueries = scanAnalysisQueries;
             this.arrivalQueriesFactory = arrivalQueriesFactory;
-            this.monthUnsealingQueriesFactory = monthUnsealingQueriesFactory;
+            this.monthUnsealingQueries = monthUnsealingQueries;
             this.itemHistoryQueries = itemHistoryQueries;
             this.stockQueries = stockQueries;
         }
@@ -163,7 +162,7 @@ final class MonthQueries {
                     scanAnalysisQueries,
                     arrivalQueriesFactory,
                     stockQueries,
-                    monthUnsealingQueriesFactory,
+                    monthUnsealingQueries,
                     itemHistoryQueries,
                     month,
                     zone);

@@ -13,43 +13,36 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Counts the items that were opened in a month as sold, in the caller's transaction on the brand's database. */
-record MonthUnsealingQueries(
-        UnsealingRepository unsealingRepository, SaleQueries saleQueries, YearMonth month, ZoneId zone) {
+@Dependent
+class MonthUnsealingQueries {
+    private final UnsealingRepository unsealingRepository;
+    private final SaleQueries saleQueries;
+
+    @Inject
+    MonthUnsealingQueries(UnsealingRepository unsealingRepository, SaleQueries saleQueries) {
+        this.unsealingRepository = unsealingRepository;
+        this.saleQueries = saleQueries;
+    }
 
     /** By the code of the city, or of the region if no city is known. */
-    Map<String, Long> byArea() {
-        return opened().collect(Collectors.groupingBy(UnsealingRepository.OpenedItem::area, Collectors.counting()));
+    Map<String, Long> byArea(YearMonth month, ZoneId zone) {
+        return opened(month, zone)
+                .collect(Collectors.groupingBy(UnsealingRepository.OpenedItem::area, Collectors.counting()));
     }
 
     /** By party, without the items that are counted by their recorded sale. */
-    Map<String, Long> unsoldByPartner() {
+    Map<String, Long> unsoldByPartner(YearMonth month, ZoneId zone) {
         Map<String, BitSet> sold = new HashMap<>();
-        return opened().filter(item -> !item.partner().isEmpty())
+        return opened(month, zone)
+                .filter(item -> !item.partner().isEmpty())
                 .filter(item -> !sold.computeIfAbsent(item.ref(), saleQueries::recordedIn)
                         .get(item.itemIndex()))
                 .collect(Collectors.groupingBy(UnsealingRepository.OpenedItem::partner, Collectors.counting()));
     }
 
-    private Stream<UnsealingRepository.OpenedItem> opened() {
+    private Stream<UnsealingRepository.OpenedItem> opened(YearMonth month, ZoneId zone) {
         return unsealingRepository
                 .openedBetween(MonthQueries.start(month, zone), MonthQueries.start(month.plusMonths(1), zone))
                 .stream();
-    }
-
-    /** Holds what each {@link MonthUnsealingQueries} needs, so that its callers do not. */
-    @Dependent
-    static class Factory {
-        private final UnsealingRepository unsealingRepository;
-        private final SaleQueries saleQueries;
-
-        @Inject
-        Factory(UnsealingRepository unsealingRepository, SaleQueries saleQueries) {
-            this.unsealingRepository = unsealingRepository;
-            this.saleQueries = saleQueries;
-        }
-
-        MonthUnsealingQueries create(YearMonth month, ZoneId zone) {
-            return new MonthUnsealingQueries(unsealingRepository, saleQueries, month, zone);
-        }
     }
 }

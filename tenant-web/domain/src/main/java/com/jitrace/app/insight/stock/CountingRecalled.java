@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecalledItemQueries;
 import com.jitrace.app.sync.readmodel.RunRepository;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,22 +21,19 @@ import java.util.stream.Collectors;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class CountingRecalled {
     private final Databases databases;
-    private final ReadModelQueries readModelQueries;
     private final CurrentUser user;
-    private final RecalledItemQueries.Factory recalledItemQueriesFactory;
+    private final RecalledItemQueries recalledItemQueries;
     private final RunRepository runRepository;
 
     @Inject
     CountingRecalled(
             Databases databases,
-            ReadModelQueries readModelQueries,
             CurrentUser user,
-            RecalledItemQueries.Factory recalledItemQueriesFactory,
+            RecalledItemQueries recalledItemQueries,
             RunRepository runRepository) {
         this.databases = databases;
-        this.readModelQueries = readModelQueries;
         this.user = user;
-        this.recalledItemQueriesFactory = recalledItemQueriesFactory;
+        this.recalledItemQueries = recalledItemQueries;
         this.runRepository = runRepository;
     }
 
@@ -51,11 +47,8 @@ public class CountingRecalled {
         products.entrySet().stream()
                 .collect(Collectors.groupingBy(
                         one -> one.getValue().brand(), Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
-                .forEach((brand, refs) -> recalled.putAll(databases.inTransaction(
-                        brand,
-                        () -> recalledItemQueriesFactory
-                                .create(readModelQueries)
-                                .of(refs))));
+                .forEach((brand, refs) ->
+                        recalled.putAll(databases.inTransaction(brand, () -> recalledItemQueries.of(refs))));
         List<GoodsGroup> touched = groups.stream()
                 .filter(group -> group.status().equals(ItemState.RELEASED) && recalled.containsKey(group.ref()))
                 .toList();

@@ -121,4 +121,9 @@ public class SiteRepository {
                 .orElseGet(() -> Sql.of("DELETE FROM site_staff WHERE account_id = ?", account))
                 .execute(session);
     }
+
+    /** The open sites that the brand has listed for its partners with a GLN. */
+    public List<Site> ofPartnersWithGln() {
+        return where(Sql.of("closed = 0 AND copied = 0 AND gln <> '' AND party <> ''"), Integer.MAX_VALUE);
+    }
 }

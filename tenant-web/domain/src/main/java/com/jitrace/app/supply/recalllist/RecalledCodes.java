@@ -66,7 +66,7 @@ class RecalledCodes {
     private final Clock clock;
     private final AdoptionQueries adoptionQueries;
     private final CodeBatchRepository codeBatchRepository;
-    private final RecalledItemQueries.Factory recalledItemQueriesFactory;
+    private final RecalledItemQueries recalledItemQueries;
 
     @Inject
     RecalledCodes(
@@ -76,14 +76,14 @@ class RecalledCodes {
             Clock clock,
             AdoptionQueries adoptionQueries,
             CodeBatchRepository codeBatchRepository,
-            RecalledItemQueries.Factory recalledItemQueriesFactory) {
+            RecalledItemQueries recalledItemQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.revealing = revealing;
         this.clock = clock;
         this.adoptionQueries = adoptionQueries;
         this.codeBatchRepository = codeBatchRepository;
-        this.recalledItemQueriesFactory = recalledItemQueriesFactory;
+        this.recalledItemQueries = recalledItemQueries;
     }
 
     Snapshot of(OrganisationId brand) {
@@ -110,9 +110,8 @@ class RecalledCodes {
         Map<String, BitSet> items = new TreeMap<>();
         Set<String> adopted = adoptionQueries.batches();
         int room = FILTER_ITEMS_MAX;
-        for (Map.Entry<String, BitSet> batch : new TreeMap<>(
-                        recalledItemQueriesFactory.create(readModelQueries).of(List.copyOf(sizes.keySet())))
-                .entrySet()) {
+        for (Map.Entry<String, BitSet> batch :
+                new TreeMap<>(recalledItemQueries.of(List.copyOf(sizes.keySet()))).entrySet()) {
             // a serial does not begin with its batch, so it is listed beside its code
             int count = batch.getValue().cardinality() * (adopted.contains(batch.getKey()) ? 2 : 1);
             if (!adopted.contains(batch.getKey()) && count == sizes.getOrDefault(batch.getKey(), 0L)) {

@@ -162,7 +162,7 @@ public class Outbox {
 
     /** The organisation's decisions, newest first. */
     public List<OutboxRow> newest(OrganisationId organisation, int rowsMax) {
-        return databases.inTransaction(organisation, () -> outboxRepository.newest(rowsMax, PAGE_ROWS_MAX));
+        return databases.inTransaction(organisation, () -> outboxRepository.newest(Math.min(rowsMax, PAGE_ROWS_MAX)));
     }
 
     /** Statements that a party decided and that are not certified yet. */

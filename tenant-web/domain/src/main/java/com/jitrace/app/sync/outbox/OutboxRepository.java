@@ -392,9 +392,9 @@ public class OutboxRepository {
         return readHeld(Sql.of("AND subject IN (?) FOR UPDATE", subjects));
     }
 
-    List<OutboxRow> newest(int rowsMax, int pageRowsMax) {
+    List<OutboxRow> newest(int rowsMax) {
         return session.createQuery("from OutboxRow r order by r.id desc", OutboxRow.class)
-                .setMaxResults(Math.min(rowsMax, pageRowsMax))
+                .setMaxResults(rowsMax)
                 .list();
     }
 

@@ -61,9 +61,6 @@ public class AwaitingProjection {
         long head = chain.head().height();
         return isOnlyValidator.getAsBoolean() && barrier.awaitRouting(head, ROUTING_WAIT_MAX)
                 ? head
-                : databases.readOnlyControl(() -> batchOwnerRepository
-                        .findControlCursor(ControlCursor.ONLY)
-                        .orElseThrow()
-                        .routedHeight());
+                : databases.readOnlyControl(() -> batchOwnerRepository.cursor().routedHeight());
     }
 }

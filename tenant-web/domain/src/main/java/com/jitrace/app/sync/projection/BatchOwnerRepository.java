@@ -43,8 +43,7 @@ public class BatchOwnerRepository {
     }
 
     long height() {
-        return databases.inControlTransaction(
-                () -> session.find(ControlCursor.class, ControlCursor.ONLY).height());
+        return databases.inControlTransaction(() -> cursor().height());
     }
 
     /** Stores the owners of the batches that a block issues, in a transaction on the control database. */
@@ -59,11 +58,11 @@ public class BatchOwnerRepository {
         }
     }
 
-    Optional<ControlCursor> findControlCursor(int id) {
-        return Optional.ofNullable(session.find(ControlCursor.class, id));
+    ControlCursor cursor() {
+        return session.find(ControlCursor.class, ControlCursor.ONLY);
     }
 
-    Optional<ControlCursor> lockControlCursor(int id) {
-        return RowLocks.lock(session, ControlCursor.class, id);
+    ControlCursor lockCursor() {
+        return RowLocks.lock(session, ControlCursor.class, ControlCursor.ONLY).orElseThrow();
     }
 }

@@ -43,14 +43,14 @@ final class BlockRows {
 
     BlockRows(
             ProjectionRepository projectionRepository,
-            ShipmentRepository.Factory shipmentRepositoryFactory,
+            ShipmentRepository shipmentRepository,
             BatchQueries batchQueries,
             ItemEventRepository itemEventRepository,
             ReadModelQueries readModelQueries,
             RunTableRepository runTableRepository,
             UnitRepository unitRepository) {
         this.projectionRepository = projectionRepository;
-        this.sums = new SumWriter(projectionRepository, shipmentRepositoryFactory, batchQueries);
+        this.sums = new SumWriter(projectionRepository, shipmentRepository, batchQueries);
         this.batchQueries = batchQueries;
         this.itemEventRepository = itemEventRepository;
         this.unitRepository = unitRepository;
@@ -138,7 +138,7 @@ final class BlockRows {
     /** Holds what each {@link BlockRows} needs, so that its callers do not. */
     @Dependent
     static class Factory {
-        private final ShipmentRepository.Factory shipmentRepositoryFactory;
+        private final ShipmentRepository shipmentRepository;
         private final ProjectionRepository projectionRepository;
 
         private final BatchQueries batchQueries;
@@ -150,14 +150,14 @@ final class BlockRows {
         @Inject
         Factory(
                 ProjectionRepository projectionRepository,
-                ShipmentRepository.Factory shipmentRepositoryFactory,
+                ShipmentRepository shipmentRepository,
                 BatchQueries batchQueries,
                 ItemEventRepository itemEventRepository,
                 ReadModelQueries readModelQueries,
                 RunTableRepository runTableRepository,
                 UnitRepository unitRepository) {
             this.projectionRepository = projectionRepository;
-            this.shipmentRepositoryFactory = shipmentRepositoryFactory;
+            this.shipmentRepository = shipmentRepository;
             this.batchQueries = batchQueries;
             this.itemEventRepository = itemEventRepository;
             this.readModelQueries = readModelQueries;
@@ -168,7 +168,7 @@ final class BlockRows {
         BlockRows create() {
             return new BlockRows(
                     projectionRepository,
-                    shipmentRepositoryFactory,
+                    shipmentRepository,
                     batchQueries,
                     itemEventRepository,
                     readModelQueries,

@@ -30,8 +30,7 @@ public class ChainOfDatabases {
         NetworkState network = chain.network();
         boolean alone = network.validating() && network.validators().size() == 1;
         databases.inControlTransaction(() -> {
-            ControlCursor cursor =
-                    batchOwnerRepository.lockControlCursor(ControlCursor.ONLY).orElseThrow();
+            ControlCursor cursor = batchOwnerRepository.lockCursor();
             String known = cursor.chainId().orElse(here);
             if (!known.equals(here)) {
                 throw new StartRefused("The databases belong to the chain " + known + ", and this node holds the chain "

@@ -144,11 +144,11 @@ public class ProjectionRepository {
         session.persist(unitEvent);
     }
 
-    void storeUnits(Set<Map.Entry<String, String>> entrySet, String sender, Map<String, Long> lastLeaves) {
+    void storeUnits(Set<Map.Entry<String, String>> outerByUnit, String sender, Map<String, Long> lastLeaves) {
         Sql.insert(
                 session,
                 "REPLACE INTO rm_unit (id, inside, custodian, last_leaf)",
-                entrySet.stream()
+                outerByUnit.stream()
                         .map(unit -> List.of(
                                 unit.getKey(), unit.getValue(), sender, lastLeaves.getOrDefault(unit.getKey(), 0L)))
                         .toList(),

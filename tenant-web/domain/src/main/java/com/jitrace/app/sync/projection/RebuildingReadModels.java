@@ -151,7 +151,7 @@ class RebuildingReadModels implements Chore {
             return spare.swap() ? Swap.DONE : Swap.IN_USE;
         }
         return databases.bookkeeping(() -> {
-            batchOwnerRepository.lockControlCursor(ControlCursor.ONLY);
+            batchOwnerRepository.lockCursor();
 
             if (blockAudienceRepository.lastHeight(blockAudienceRepository.parties(organisation)) > height) {
                 return Swap.BEHIND;

@@ -79,8 +79,7 @@ class RoutingBlocks {
 
     /** Another web node may have routed these blocks already. */
     private Routed routeSome(long head) {
-        ControlCursor cursor =
-                batchOwnerRepository.lockControlCursor(ControlCursor.ONLY).orElseThrow();
+        ControlCursor cursor = batchOwnerRepository.lockCursor();
         long from = announced.orElse(cursor.routedHeight());
         boolean routedElsewhere = from < cursor.routedHeight();
         Set<String> receivers = new HashSet<>();

@@ -10,19 +10,27 @@ import java.util.List;
 import org.hibernate.Session;
 
 /** Keeps the shipments of a group that is on the way. A receipt counts for the oldest open shipment, so no goods are called late too early. */
-record ShipmentRepository(Session session, GoodsGroup group) {
+@Dependent
+class ShipmentRepository {
     private record OpenShipment(long sentAt, int items, TransitTime time) {}
 
-    void open(int items, long sentAt) {
+    private final Session session;
+
+    @Inject
+    ShipmentRepository(Session session) {
+        this.session = session;
+    }
+
+    void open(GoodsGroup group, int items, long sentAt) {
         if (items == 0) {
             return;
         }
         TransitTime usual = TransitTime.of(Sql.of(
-                        "SELECT MIN(arrived_at) - sent_at AS min_arrived_at FROM rm_shipment WHERE ? AND arrived_at > 0"
+                        "SELECT MIN(arrived_at) - sent_at AS transit_millis FROM rm_shipment WHERE ? AND arrived_at > 0"
                                 + " GROUP BY sent_at ORDER BY sent_at DESC LIMIT ?",
-                        route(),
+                        route(group),
                         TransitTime.SHIPMENTS_MAX)
-                .list(session, row -> row.getLong("min_arrived_at")));
+                .list(session, row -> row.getLong("transit_millis")));
         Sql.of(
                         "INSERT INTO rm_shipment (custodian, addressee, place, sent_at, ref, open_items, usual_millis)"
                                 + " VALUES (?, ?, ?, ?, ?, ?, ?) ON DUPLICATE KEY UPDATE open_items = open_items + ?",
@@ -42,9 +50,9 @@ record ShipmentRepository(Session session, GoodsGroup group) {
      *
      * @param arrivedAt 0 when they did not arrive but were written off or taken back
      */
-    void close(int items, long arrivedAt) {
+    void close(GoodsGroup group, int items, long arrivedAt) {
         int left = items;
-        for (OpenShipment one : oldestFirst()) {
+        for (OpenShipment one : oldestFirst(group)) {
             int taken = Math.min(left, one.items());
             left -= taken;
             if (taken > 0) {
@@ -53,7 +61,7 @@ record ShipmentRepository(Session session, GoodsGroup group) {
                                         + " WHERE ? AND sent_at = ? AND ref = ?",
                                 taken,
                                 arrivedAt,
-                                route(),
+                                route(group),
                                 one.sentAt(),
                                 group.ref())
                         .execute(session);
@@ -71,11 +79,11 @@ record ShipmentRepository(Session session, GoodsGroup group) {
         }
     }
 
-    private List<OpenShipment> oldestFirst() {
+    private List<OpenShipment> oldestFirst(GoodsGroup group) {
         return Sql.of(
                         "SELECT sent_at, open_items, usual_millis FROM rm_shipment WHERE ? AND ref = ? AND open_items > 0"
                                 + " ORDER BY sent_at",
-                        route(),
+                        route(group),
                         group.ref())
                 .list(
                         session,
@@ -85,23 +93,8 @@ record ShipmentRepository(Session session, GoodsGroup group) {
                                 new TransitTime(row.getLong("usual_millis"))));
     }
 
-    private Sql route() {
+    private static Sql route(GoodsGroup group) {
         return Sql.of(
                 "custodian = ? AND addressee = ? AND place = ?", group.custodian(), group.addressee(), group.place());
-    }
-
-    /** Holds what each {@link ShipmentRepository} needs, so that its callers do not. */
-    @Dependent
-    static class Factory {
-        private final Session session;
-
-        @Inject
-        Factory(Session session) {
-            this.session = session;
-        }
-
-        ShipmentRepository create(GoodsGroup group) {
-            return new ShipmentRepository(session, group);
-        }
     }
 }

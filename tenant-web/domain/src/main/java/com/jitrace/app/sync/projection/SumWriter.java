@@ -26,15 +26,15 @@ final class SumWriter {
     private final Map<SaleDay, Integer> sales = new LinkedHashMap<>();
 
     private final ProjectionRepository projectionRepository;
-    private final ShipmentRepository.Factory shipmentRepositoryFactory;
+    private final ShipmentRepository shipmentRepository;
     private final BatchQueries batchQueries;
 
     SumWriter(
             ProjectionRepository projectionRepository,
-            ShipmentRepository.Factory shipmentRepositoryFactory,
+            ShipmentRepository shipmentRepository,
             BatchQueries batchQueries) {
         this.projectionRepository = projectionRepository;
-        this.shipmentRepositoryFactory = shipmentRepositoryFactory;
+        this.shipmentRepository = shipmentRepository;
         this.batchQueries = batchQueries;
     }
 
@@ -66,9 +66,9 @@ final class SumWriter {
         writeSales(products);
         flows.forEach((group, flow) -> {
             if (group.isOnTheWay()) {
-                ShipmentRepository shipments = shipmentRepositoryFactory.create(group);
-                shipments.open(flow.joined, blockTime);
-                shipments.close(flow.left, flow.arrived ? blockTime : 0);
+
+                shipmentRepository.open(group, flow.joined, blockTime);
+                shipmentRepository.close(group, flow.left, flow.arrived ? blockTime : 0);
             }
         });
     }

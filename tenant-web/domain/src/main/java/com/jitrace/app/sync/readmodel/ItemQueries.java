@@ -29,8 +29,8 @@ public class ItemQueries {
                 group.status());
     }
 
-    public List<Run.Span> itemsInLot(String ref, String productionLotId) {
-        return Sql.of("SELECT first_index, last_index FROM rm_run WHERE ref = ? AND lot = ?", ref, productionLotId)
+    public List<Run.Span> itemsInLot(String ref, String lotId) {
+        return Sql.of("SELECT first_index, last_index FROM rm_run WHERE ref = ? AND lot = ?", ref, lotId)
                 .list(session, row -> new Run.Span(row.getInt("first_index"), row.getInt("last_index")));
     }
 

@@ -5,6 +5,7 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.hibernate.Session;
 
@@ -113,5 +114,28 @@ public class MovementStepQueries {
                         leaves,
                         rowsMax)
                 .list(session, MovedBatch.class);
+    }
+
+    /** The region of a party's last receipt that names one. */
+    public Optional<String> lastRegionOfReceipt(String party) {
+        return session.createQuery(
+                        "select e.region from ItemEvent e where e.author = :party and e.act = 'receive'"
+                                + " and e.region <> '' order by e.id.leafIndex desc",
+                        String.class)
+                .setParameter("party", party)
+                .setMaxResults(1)
+                .uniqueResultOptional();
+    }
+
+    /** The shipments of some of these items, newest first. */
+    public List<ItemEvent> shipmentsOf(String ref, Run.Span items) {
+        return session.createQuery(
+                        "from ItemEvent e where e.ref = :ref and e.act = 'ship' and e.firstIndex <= :last"
+                                + " and e.lastIndex >= :first order by e.id.leafIndex desc, e.id.part",
+                        ItemEvent.class)
+                .setParameter("ref", ref)
+                .setParameter("first", items.first())
+                .setParameter("last", items.last())
+                .list();
     }
 }

@@ -11,12 +11,29 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Finds the items that the recalls in force cover; in a session on their brand's database. */
-public record RecalledItemQueries(
-        RunRepository runRepository, UnitRepository unitRepository, Session session, ReadModelQueries model) {
+@Dependent
+public class RecalledItemQueries {
     private record Stretch(String ref, int first, int last) {
         void addTo(Map<String, BitSet> indexesByRef) {
             indexesByRef.computeIfAbsent(ref, missing -> new BitSet()).set(first, last + 1);
         }
+    }
+
+    private final RunRepository runRepository;
+    private final UnitRepository unitRepository;
+    private final Session session;
+    private final ReadModelQueries readModelQueries;
+
+    @Inject
+    RecalledItemQueries(
+            RunRepository runRepository,
+            UnitRepository unitRepository,
+            Session session,
+            ReadModelQueries readModelQueries) {
+        this.runRepository = runRepository;
+        this.unitRepository = unitRepository;
+        this.session = session;
+        this.readModelQueries = readModelQueries;
     }
 
     /** The indexes by batch; batches without a recalled item are left out. */
@@ -59,7 +76,7 @@ public record RecalledItemQueries(
     }
 
     private Map<String, List<String>> targetsByScope() {
-        return model.recallsInForce().stream()
+        return readModelQueries.recallsInForce().stream()
                 .map(RecallFlag::target)
                 .collect(Collectors.groupingBy(
                         RecallFlag.Target::scope, Collectors.mapping(RecallFlag.Target::target, Collectors.toList())));
@@ -69,24 +86,5 @@ public record RecalledItemQueries(
         return targets.getOrDefault("unit", List.of()).stream()
                 .flatMap(unit -> unitRepository.within(unit).stream())
                 .toList();
-    }
-
-    /** Holds what each {@link RecalledItemQueries} needs, so that its callers do not. */
-    @Dependent
-    public static class Factory {
-        private final RunRepository runRepository;
-        private final UnitRepository unitRepository;
-        private final Session session;
-
-        @Inject
-        Factory(RunRepository runRepository, UnitRepository unitRepository, Session session) {
-            this.runRepository = runRepository;
-            this.unitRepository = unitRepository;
-            this.session = session;
-        }
-
-        public RecalledItemQueries create(ReadModelQueries model) {
-            return new RecalledItemQueries(runRepository, unitRepository, session, model);
-        }
     }
 }

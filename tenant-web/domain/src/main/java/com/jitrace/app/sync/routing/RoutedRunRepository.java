@@ -19,8 +19,8 @@ class RoutedRunRepository {
         this.session = session;
     }
 
-    List<BatchItems> itemsInUnits(List<String> within) {
-        return Sql.of("SELECT ref, first_index, last_index FROM routed_run WHERE unit IN (?)", within)
+    List<BatchItems> itemsInUnits(List<String> units) {
+        return Sql.of("SELECT ref, first_index, last_index FROM routed_run WHERE unit IN (?)", units)
                 .list(
                         session,
                         row -> new BatchItems(

@@ -17,8 +17,8 @@ class RoutedUnitRepository {
         this.session = session;
     }
 
-    List<String> unitsInside(List<String> level) {
-        return Sql.of("SELECT id FROM routed_unit WHERE inside IN (?)", level).texts(session);
+    List<String> unitsInside(List<String> units) {
+        return Sql.of("SELECT id FROM routed_unit WHERE inside IN (?)", units).texts(session);
     }
 
     void deleteAll(List<String> inner) {

@@ -70,7 +70,10 @@ class PartlySoldCaseTest {
                         .rows()))
                 .extracting(UnitListQueries.UnitRow::items)
                 .contains(Map.of(WINE.ref(), 9L));
-        assertThat(WINE.asBrand(() -> APPLICATION.the(DatingLots.class).list("Partly sold wine", 0, 5)))
+        assertThat(WINE.asBrand(() -> APPLICATION
+                        .the(DatingLots.class)
+                        .page(new ListQuery("Partly sold wine", "", false, 1, 5))
+                        .rows()))
                 .extracting(DatingLots.LotRow::items, DatingLots.LotRow::unsold)
                 .containsExactly(tuple(60L, 57L));
     }

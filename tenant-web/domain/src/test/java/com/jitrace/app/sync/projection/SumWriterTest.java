@@ -29,7 +29,7 @@ class SumWriterTest {
         APPLICATION.the(Databases.class).inTransaction(ORGANISATION, () -> {
             SumWriter sums = new SumWriter(
                     APPLICATION.the(ProjectionRepository.class),
-                    APPLICATION.the(ShipmentRepository.Factory.class),
+                    APPLICATION.the(ShipmentRepository.class),
                     APPLICATION.the(BatchQueries.class));
             sums.changed("7F3KQ", new Run(0, items - 1, from), to, day * DAY_MILLIS);
             sums.write(day * DAY_MILLIS);

@@ -68,7 +68,7 @@ class UnitDescriptions {
                     readModelQueries.runs(batch.ref(), span.first(), span.last()), span.first(), span.last())) {
                 PrintedLot lot = Optional.of(run.state().lot())
                         .filter(id -> !id.isEmpty())
-                        .map(id -> lotRepository.findProductionLot(id).orElse(null))
+                        .flatMap(lotRepository::findProductionLot)
                         .map(PrintedLot::of)
                         .orElse(PrintedLot.NONE);
                 contents.add(new LogisticUnit.Content(batch.gtin().value(), product, lot, run.count()));

@@ -52,8 +52,27 @@ public class SerialAdoptionRepository {
         return Sql.of("SELECT * FROM serial_adoption WHERE ?", rest).list(session, Adoption.class);
     }
 
+    /** The number of a product's serials that partners have brought. */
+    public long countOfPartners(String gtin) {
+        return count(Sql.of("gtin = ? AND party <> ''", gtin));
+    }
+
+    public long countUnguessable(String gtin) {
+        return count(Sql.of("gtin = ? AND NOT guessable", gtin));
+    }
+
+    /** The oldest that was given up, or else the oldest whose upload has not ended. */
+    public Optional<Adoption> nextToForget() {
+        return where(Sql.of("state IN ('GIVEN_UP', 'UPLOADING') ORDER BY state, created_at LIMIT 1")).stream()
+                .findFirst();
+    }
+
+    public boolean isUploading(String ref) {
+        return !where(Sql.of("ref = ? AND state = 'UPLOADING'", ref)).isEmpty();
+    }
+
     /** The serials of those that are not given up. */
-    public long count(Sql condition) {
+    private long count(Sql condition) {
         return Sql.of("SELECT SUM(count) FROM serial_adoption WHERE state <> 'GIVEN_UP' AND ?", condition)
                 .number(session);
     }
@@ -84,8 +103,22 @@ public class SerialAdoptionRepository {
                 .orElseThrow();
     }
 
+    /** False if there is none. */
+    public boolean giveUp(String ref) {
+        return giveUpWhere(Sql.of("ref = ?", ref));
+    }
+
+    public void giveUpUnlessSent(String ref) {
+        giveUpWhere(Sql.of("ref = ? AND state <> 'SENT'", ref));
+    }
+
+    /** False if the submission issued no adoption. */
+    public boolean giveUpOfSubmission(long submission) {
+        return giveUpWhere(Sql.of("outbox_id = ?", submission));
+    }
+
     /** False if none meets the condition. */
-    public boolean giveUp(Sql condition) {
+    private boolean giveUpWhere(Sql condition) {
         List<Adoption> some = where(condition);
         some.forEach(one -> set(one.ref(), Sql.of("state = 'GIVEN_UP'")));
         return !some.isEmpty();

@@ -86,14 +86,14 @@ public class SerialIndex {
                 brand,
                 () -> texts.secret(brand)
                         .flatMap(secret -> serialIndexRepository
-                                .findRandom(secret.hasher(), serial, brand)
-                                .flatMap(found -> adoption(found.getKey().ref()).map(adoption -> {
+                                .findRandom(secret.hasher(), serial)
+                                .flatMap(found -> adoption(found.ref()).map(adoption -> {
                                     texts.remember(
                                             secret,
                                             adoption,
-                                            found.getKey().index() / SerialSecret.BLOCK_SERIALS,
-                                            found.getValue());
-                                    return found.getKey();
+                                            found.index() / SerialSecret.BLOCK_SERIALS,
+                                            found.sealed());
+                                    return new AdoptedItem(brand, found.ref(), found.index());
                                 }))));
     }
 

@@ -3,7 +3,6 @@ package com.jitrace.app.goods.serial.store;
 import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -33,6 +32,10 @@ public class SerialIndexRepository {
     /** An item that has a serial. */
     public record Bound(
             PrintedSerial serial, String ref, int index, String productId, boolean guessable, boolean isSent) {}
+
+    /** @param sealed the block of serials that has the item's */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record ItemWithBlock(String ref, int index, byte[] sealed) {}
 
     private final Session session;
 
@@ -153,18 +156,16 @@ public class SerialIndexRepository {
                 .toList();
     }
 
-    Optional<Map.Entry<SerialIndex.AdoptedItem, byte[]>> findRandom(
-            Function<String, byte[]> hasher, PrintedSerial serial, OrganisationId brand) {
+    Optional<ItemWithBlock> findRandom(Function<String, byte[]> hasher, PrintedSerial serial) {
         return Sql.of(
                         "SELECT i.ref, i.item_index, b.sealed FROM serial_index i JOIN serial_adoption a ON a.ref = i.ref JOIN serial_block b ON b.ref = i.ref AND b.number = i.item_index DIV ? WHERE i.hash = ? AND i.gtin = ? AND NOT a.guessable",
                         SerialSecret.BLOCK_SERIALS,
                         hasher.apply(serial.text()),
-                        SerialIndexRepository.scope(serial))
+                        scope(serial))
                 .first(
                         session,
-                        row -> Map.entry(
-                                new SerialIndex.AdoptedItem(brand, row.getString("ref"), row.getInt("item_index")),
-                                row.getBytes("sealed")));
+                        row -> new ItemWithBlock(
+                                row.getString("ref"), row.getInt("item_index"), row.getBytes("sealed")));
     }
 
     boolean hasSupplyLinks(String ref) {

@@ -4,6 +4,7 @@ import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.goods.lot.DatingLots;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.LotForm;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.form.PackInputs;
 import com.jitrace.app.web.console.insight.Phrases;
@@ -46,8 +47,9 @@ public class LotsPage {
 
     @PostConstruct
     void begin() {
-        for (DatingLots.LotRow row :
-                here.text("id").isEmpty() ? List.<DatingLots.LotRow>of() : dating.list(here.text("id"), 0, 1)) {
+        for (DatingLots.LotRow row : here.text("id").isEmpty()
+                ? List.<DatingLots.LotRow>of()
+                : dating.page(new ListQuery(here.text("id"), "", false, 1, 1)).rows()) {
             product = row.productId();
             lot = row.label();
             attributes = row.attributes();

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.rest.ColumnParameters;
@@ -59,7 +60,7 @@ public class TranslationsResource {
     public Response all(@BeanParam Slice slice) {
         return slice.list(
                 ListPage.ROWS_MAX,
-                translating::from,
+                offset -> translating.page(ListQuery.skipping(offset)).rows(),
                 one -> new TranslatedText(one.original(), one.language(), one.translation()));
     }
 

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.ListAnswer;
@@ -118,7 +119,10 @@ public class AdoptionsResource {
             description = "Newest first.")
     @APIResponseSchema(value = AdoptionAnswer[].class, responseCode = "200")
     public Response all(@BeanParam Slice slice) {
-        return slice.list(SerialAdoptionQueries.ROWS_MAX, serialAdoptionQueries::list, AdoptionAnswer::of);
+        return slice.list(
+                ListQuery.PAGE_ROWS_MAX,
+                offset -> serialAdoptionQueries.page(ListQuery.skipping(offset)).rows(),
+                AdoptionAnswer::of);
     }
 
     @POST

@@ -8,6 +8,7 @@ import com.jitrace.app.insight.industry.OrderingPackReports;
 import com.jitrace.app.insight.industry.PackFindingQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.FieldAnswer;
@@ -166,7 +167,9 @@ public class PacksResource {
     public Response findings(@BeanParam Slice slice, @BeanParam AnswerLanguage language) {
         return slice.list(
                 PackFindingQueries.ROWS_MAX,
-                offset -> packFindingQueries.list(offset, PackFindingQueries.ROWS_MAX),
+                offset -> packFindingQueries
+                        .page(new ListQuery("", "", false, 1, PackFindingQueries.ROWS_MAX, offset))
+                        .rows(),
                 one -> new StoredFindingAnswer(
                         FindingAnswer.of(one.finding(), language.chosen()),
                         one.goods(),

@@ -12,6 +12,7 @@ import com.jitrace.app.goods.printing.ReportingPrints;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Downloads;
 import com.jitrace.app.web.rest.ListAnswer;
@@ -113,7 +114,10 @@ public class PrintOrdersResource {
     @Operation(operationId = "listPrintOrders", summary = "List print orders", description = "Newest first.")
     @APIResponseSchema(value = PrintOrderAnswer[].class, responseCode = "200")
     public Response all(@BeanParam Slice slice) {
-        return slice.list(ReadingPrints.ROWS_MAX, reading::list, this::describe);
+        return slice.list(
+                ListQuery.PAGE_ROWS_MAX,
+                offset -> reading.page(ListQuery.skipping(offset)).rows(),
+                this::describe);
     }
 
     @POST

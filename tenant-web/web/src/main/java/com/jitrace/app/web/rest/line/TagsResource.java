@@ -5,6 +5,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -60,7 +61,8 @@ public class TagsResource {
     public Response all(@BeanParam Slice slice) {
         return slice.list(
                 TaggingItems.ROWS_MAX,
-                offset -> tagging.list(offset, TaggingItems.ROWS_MAX),
+                offset -> tagging.page(new ListQuery("", "", false, 1, TaggingItems.ROWS_MAX, offset))
+                        .rows(),
                 one -> new TagRangeAnswer(
                         one.id(),
                         one.items().ref(),

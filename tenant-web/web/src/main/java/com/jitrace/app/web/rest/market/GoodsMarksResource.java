@@ -5,6 +5,7 @@ import com.jitrace.app.goods.mark.GoodsName;
 import com.jitrace.app.goods.mark.MarkingGoods;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -84,7 +85,8 @@ public class GoodsMarksResource {
     public Response list(@BeanParam Slice slice) {
         return slice.list(
                 ROWS_MAX,
-                offset -> marking.list(offset, ROWS_MAX),
+                offset -> marking.page(new ListQuery("", "", false, 1, ROWS_MAX, offset))
+                        .rows(),
                 one -> new GoodsMarkAnswer(
                         one.id(),
                         one.mark(),

@@ -11,6 +11,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.GoodsFields;
@@ -114,7 +115,11 @@ public class LotsResource {
             @Parameter(description = "Part of a label, a product's name or a GTIN") @QueryParam("q") @DefaultValue("")
                     String text,
             @BeanParam Slice slice) {
-        return slice.list(DatingLots.ROWS_MAX, offset -> dating.list(text, offset, DatingLots.ROWS_MAX), LotAnswer::of);
+        return slice.list(
+                DatingLots.ROWS_MAX,
+                offset -> dating.page(new ListQuery(text, "", false, 1, DatingLots.ROWS_MAX, offset))
+                        .rows(),
+                LotAnswer::of);
     }
 
     @POST

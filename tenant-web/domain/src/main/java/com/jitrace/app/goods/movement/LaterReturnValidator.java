@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 
 /** Finds sales that are older than their item's last return, as in the export of a till that repeats earlier days. */
 @ApplicationScoped
-class LaterReturnQueries {
+class LaterReturnValidator {
 
     private final Databases databases;
     private final MovementStepQueries movementStepQueries;
 
     @Inject
-    LaterReturnQueries(Databases databases, MovementStepQueries movementStepQueries) {
+    LaterReturnValidator(Databases databases, MovementStepQueries movementStepQueries) {
         this.databases = databases;
         this.movementStepQueries = movementStepQueries;
     }
