@@ -6,9 +6,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
-import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Heading;
-import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
@@ -22,7 +20,7 @@ record ManualPage(String title, String html) {
     /** @param isServed whether a relative address leads to a file; a link to the source code stays plain text */
     static ManualPage of(String markdown, Predicate<String> isServed) {
         Node document = Parser.builder().extensions(EXTENSIONS).build().parse(markdown);
-        document.accept(new CommentRemover());
+
         String html = HtmlRenderer.builder()
                 .extensions(EXTENSIONS)
                 .escapeHtml(true)
@@ -52,15 +50,5 @@ record ManualPage(String title, String html) {
 
     private static String words(Node node) {
         return TextContentRenderer.builder().build().render(node).strip();
-    }
-
-    /** HTML is escaped, so a comment would show as text. */
-    private static final class CommentRemover extends AbstractVisitor {
-        @Override
-        public void visit(HtmlBlock block) {
-            if (block.getLiteral().startsWith("<!--")) {
-                block.unlink();
-            }
-        }
     }
 }

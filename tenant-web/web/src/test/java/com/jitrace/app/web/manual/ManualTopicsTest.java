@@ -44,13 +44,6 @@ class ManualTopicsTest {
     }
 
     @Test
-    void aCommentIsNotShown() {
-        assertThat(ManualPage.of("# Title\n<!-- a note -->\nText", link -> true).html())
-                .contains("Text")
-                .doesNotContain("a note");
-    }
-
-    @Test
     void eachLinkOfTheRestReferenceLeadsToATopic() throws IOException {
         List<String> links = Pattern.compile("\\]\\((/manual/[^)]+)\\)")
                 .matcher(ApiDescription.BUILT.json().toString())
