@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.goods.catalogue.ApplicantProductRepository;
+import com.jitrace.app.goods.catalogue.ApplicantProductService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -16,7 +16,7 @@ class Applications {
 
     private final Databases databases;
     private final MailingApplicants applicants;
-    private final ApplicantProductRepository applicantProductRepository;
+    private final ApplicantProductService applicantProductService;
     private final ApplicationRepository applicationRepository;
     private final PartnerRequestRepository partnerRequestRepository;
 
@@ -24,10 +24,10 @@ class Applications {
     Applications(
             Databases databases,
             MailingApplicants applicants,
-            ApplicantProductRepository applicantProductRepository,
+            ApplicantProductService applicantProductService,
             ApplicationRepository applicationRepository,
             PartnerRequestRepository partnerRequestRepository) {
-        this.applicantProductRepository = applicantProductRepository;
+        this.applicantProductService = applicantProductService;
         this.databases = databases;
         this.applicants = applicants;
         this.applicationRepository = applicationRepository;
@@ -81,7 +81,7 @@ class Applications {
     /** Gives the brand that a proposal with this content admits the products of its application. */
     void handOverProducts(CanonicalJson content) {
         content.optionalText("application")
-                .ifPresent(id ->
-                        applicantProductRepository.handOver(id, new OrganisationId(content.text("organisation"))));
+                .ifPresent(
+                        id -> applicantProductService.handOver(id, new OrganisationId(content.text("organisation"))));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.goods.catalogue.ApplicantProductRepository;
+import com.jitrace.app.goods.catalogue.ApplicantProductService;
 import com.jitrace.app.goods.catalogue.ProductWords;
 import com.jitrace.app.organisation.account.Accounts;
 import com.jitrace.app.organisation.account.Invitations;
@@ -58,7 +58,7 @@ public class FollowingApplication {
     private final Accounts accounts;
     private final Invitations invitations;
     private final ChainGateway chain;
-    private final ApplicantProductRepository applicantProductRepository;
+    private final ApplicantProductService applicantProductService;
     private final ApplicationRepository applicationRepository;
     private final ProposalRepository proposalRepository;
 
@@ -69,10 +69,10 @@ public class FollowingApplication {
             Accounts accounts,
             Invitations invitations,
             ChainGateway chain,
-            ApplicantProductRepository applicantProductRepository,
+            ApplicantProductService applicantProductService,
             ApplicationRepository applicationRepository,
             ProposalRepository proposalRepository) {
-        this.applicantProductRepository = applicantProductRepository;
+        this.applicantProductService = applicantProductService;
         this.databases = databases;
         this.domains = domains;
         this.accounts = accounts;
@@ -121,19 +121,19 @@ public class FollowingApplication {
 
     public List<ProductWords> products(String key) {
         return undecided(key)
-                .map(found -> applicantProductRepository.of(found.id()))
+                .map(found -> applicantProductService.of(found.id()))
                 .orElse(List.of());
     }
 
     /** Keeps a product for the time after the admission. Returns the faults. */
     public List<FieldFault> prepare(String key, ProductWords words) {
         return undecided(key)
-                .map(found -> applicantProductRepository.keep(found.id(), found.prefixes(), words))
+                .map(found -> applicantProductService.keep(found.id(), found.prefixes(), words))
                 .orElseGet(() -> List.of(FieldFault.of("", "prepare.decided")));
     }
 
     public void removeProduct(String key, String gtin) {
-        undecided(key).ifPresent(found -> applicantProductRepository.remove(found.id(), gtin));
+        undecided(key).ifPresent(found -> applicantProductService.remove(found.id(), gtin));
     }
 
     private Optional<Application> undecided(String key) {

@@ -9,7 +9,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Finds the deliveries that a brand has confirmed, in the caller's session on its database. */
+/** Finds the deliveries that a brand has confirmed, in the caller's transaction on its database. */
 @ApplicationScoped
 public class DeliveryConfirmationQueries {
     private static final QueryCache.Query<Long> LAST = new QueryCache.Query<>(ArrivalQueries.CONFIRMATIONS);

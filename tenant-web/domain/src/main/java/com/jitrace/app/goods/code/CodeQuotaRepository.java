@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.organisation.persistence.RowLocks;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import org.hibernate.Session;
 
 /** Reads and writes the table {@code code_quota} in the open database. */
@@ -22,8 +22,9 @@ class CodeQuotaRepository {
      * that others have reserved.
      */
     void lock() {
-        CodeQuota row = session.find(CodeQuota.class, ONLY, LockModeType.PESSIMISTIC_WRITE);
-        if (row == null || row.id != ONLY) {
+        if (RowLocks.lock(session, CodeQuota.class, ONLY)
+                .filter(row -> row.id == ONLY)
+                .isEmpty()) {
             throw new IllegalStateException("the row that guards the quota is missing");
         }
     }

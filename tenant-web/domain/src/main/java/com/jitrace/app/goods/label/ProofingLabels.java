@@ -64,9 +64,8 @@ public class ProofingLabels {
 
     /** @param lotName of one of the product's lots, or "" */
     public LabelProof ofBatch(LabelDesign design, String ref, String lotName) {
-        Optional<Product> found = unitOfWork.inTransaction(() -> codeBatchRepository
-                .find(ref)
-                .map(batch -> productRepository.find(batch.productId()).orElse(null)));
+        Optional<Product> found = unitOfWork.inTransaction(
+                () -> codeBatchRepository.find(ref).flatMap(batch -> productRepository.find(batch.productId())));
         return found.map(product -> ofProduct(design, product, lotName))
                 .orElseGet(() -> LabelProof.Unprintable.of("batch", "capture.unknown-batch"));
     }

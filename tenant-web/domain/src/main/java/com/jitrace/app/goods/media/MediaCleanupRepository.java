@@ -24,12 +24,12 @@ public class MediaCleanupRepository {
         this.session = session;
     }
 
-    /** A file in the session's database. */
+    /** A file in the open database. */
     public Optional<MediaFile> find(String hash) {
         return Optional.ofNullable(session.find(MediaFile.class, hash));
     }
 
-    /** Those of these files that the session's database has, by their hashes. */
+    /** Those of these files that the open database has, by their hashes. */
     public Map<String, MediaFile> findAll(Collection<String> hashes) {
         return session
                 .findMultiple(

@@ -1,14 +1,15 @@
 package com.jitrace.app.goods.media;
 
 import com.jitrace.app.goods.media.kind.Kind;
+import com.jitrace.app.organisation.persistence.RowLocks;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import org.hibernate.Session;
+import org.hibernate.query.SelectionQuery;
 
 /** Stores an organisation's files, in the caller's transaction on its database. A lock lets one transaction at a time add files. */
 @Dependent
@@ -19,10 +20,12 @@ class MediaFileRepository {
     private static final int FORGOTTEN_AT_ONCE_MAX = 50;
 
     private final Session session;
+    private final MediaSpaceRepository mediaSpaceRepository;
 
     @Inject
-    MediaFileRepository(Session session) {
+    MediaFileRepository(Session session, MediaSpaceRepository mediaSpaceRepository) {
         this.session = session;
+        this.mediaSpaceRepository = mediaSpaceRepository;
     }
 
     /**
@@ -35,7 +38,7 @@ class MediaFileRepository {
 
     /** Stores the file; false when there is not enough space. The same file twice is stored once. Waits for other transactions that add files. */
     boolean put(Item item, InputStream content, long now) {
-        MediaSpace space = session.find(MediaSpace.class, MediaSpace.ROW, LockModeType.PESSIMISTIC_WRITE);
+        MediaSpace space = mediaSpaceRepository.lock();
         MediaFile known = session.find(MediaFile.class, item.hash());
         if (known != null) {
             known.takenAgain(now);
@@ -64,20 +67,18 @@ class MediaFileRepository {
     /** Deletes old files to which no saved record refers. */
     private void forget(MediaSpace space, long now) {
         long before = now - UNNAMED_MAX.toMillis();
-        session.createQuery(
+        SelectionQuery<MediaFile> unused = session.createQuery(
                         "from MediaFile f where f.namedAt = 0 and f.keptAt = 0 and f.addedAt < :before",
                         MediaFile.class)
                 .setParameter("before", before)
-                .setMaxResults(FORGOTTEN_AT_ONCE_MAX)
-                // the lock keeps a transaction that is just now referring to one of the files from running in between
-                .setLockMode(LockModeType.PESSIMISTIC_WRITE)
-                .list()
-                .forEach(file -> {
-                    session.createMutationQuery("delete from MediaPart p where p.id.hash = :hash")
-                            .setParameter("hash", file.hash())
-                            .executeUpdate();
-                    session.remove(file);
-                    space.free(file.bytes());
-                });
+                .setMaxResults(FORGOTTEN_AT_ONCE_MAX);
+        // the lock keeps a transaction that is just now referring to one of the files from running in between
+        RowLocks.lockAll(session, MediaFile.class, unused).forEach(file -> {
+            session.createMutationQuery("delete from MediaPart p where p.id.hash = :hash")
+                    .setParameter("hash", file.hash())
+                    .executeUpdate();
+            session.remove(file);
+            space.free(file.bytes());
+        });
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** The pairings of a brand's items, in the caller's session on its database. A party is the sender's at the customer. */
+/** The pairings of a brand's items, in the caller's transaction on its database. A party is the sender's at the customer. */
 @Dependent
 public class SupplyLinkQueries {
     public static final List<String> TABLES = List.of("supply_link");

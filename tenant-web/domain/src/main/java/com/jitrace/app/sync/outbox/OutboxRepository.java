@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.outbox;
 
 import com.jitrace.app.organisation.background.Lease;
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Pack;
@@ -10,7 +11,6 @@ import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.signing.SignedBatch;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -349,7 +349,8 @@ public class OutboxRepository {
     }
 
     Lease lockLease() {
-        return session.find(OutboxLease.class, OutboxLease.ONLY, LockModeType.PESSIMISTIC_WRITE)
+        return RowLocks.lock(session, OutboxLease.class, OutboxLease.ONLY)
+                .orElseThrow()
                 .lease();
     }
 

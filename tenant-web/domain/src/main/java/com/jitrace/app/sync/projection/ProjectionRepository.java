@@ -65,7 +65,7 @@ public class ProjectionRepository {
         this.runRepository = runRepository;
     }
 
-    /** The digest of the read model in this session's database, 64 hex digits. */
+    /** The digest of the read model in the open database, 64 hex digits. */
     public String digest() {
         return session.doReturningWork(connection -> digest(connection, runRepository));
     }

@@ -3,12 +3,12 @@ package com.jitrace.app.sync.readmodel;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.key.KeyRepository;
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +60,7 @@ public class ReadModelQueries {
 
     /** The cursor, locked for the caller that moves it: another web node that projects into this database waits until the transaction ends. */
     public Cursor cursorToMove() {
-        return session.find(Cursor.class, Cursor.ONLY, LockModeType.PESSIMISTIC_WRITE);
+        return RowLocks.lock(session, Cursor.class, Cursor.ONLY).orElseThrow();
     }
 
     public Optional<CertifiedParty> party(String id) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** Finds the items that the recalls in force cover; in a session on their brand's database. */
+/** Finds the items that the recalls in force cover; in a transaction on their brand's database. */
 @Dependent
 public class RecalledItemQueries {
     private record Stretch(String ref, int first, int last) {

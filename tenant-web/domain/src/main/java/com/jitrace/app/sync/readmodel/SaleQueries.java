@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Reads sales from a brand's read model, in the caller's session. */
+/** Reads sales from a brand's read model, in the caller's transaction. */
 @Dependent
 public class SaleQueries {
     private static final int PAGE_ROWS = 2_000;

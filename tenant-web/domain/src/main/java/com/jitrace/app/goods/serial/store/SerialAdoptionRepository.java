@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** The adoptions of a brand with their blocks and trees, in the caller's session. */
+/** The adoptions of a brand with their blocks and trees, in the caller's transaction. */
 @Dependent
 public class SerialAdoptionRepository {
     public static final List<String> EXPORTED_TABLES = List.of("serial_adoption");

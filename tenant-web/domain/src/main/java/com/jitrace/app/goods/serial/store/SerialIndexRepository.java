@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** The table that leads from a serial to its item, in the caller's session. Its key lets a serial have only one. */
+/** The table that leads from a serial to its item, in the caller's transaction. Its key lets a serial have only one. */
 @Dependent
 public class SerialIndexRepository {
 

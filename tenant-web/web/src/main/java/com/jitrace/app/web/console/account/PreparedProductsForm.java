@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.goods.catalogue.ApplicantProductRepository;
+import com.jitrace.app.goods.catalogue.ApplicantProductService;
 import com.jitrace.app.goods.catalogue.ProductWords;
 import com.jitrace.app.governance.FollowingApplication;
 import com.jitrace.app.table.FieldFault;
@@ -35,7 +35,7 @@ public class PreparedProductsForm {
     }
 
     public int most() {
-        return ApplicantProductRepository.PRODUCTS_MAX;
+        return ApplicantProductService.PRODUCTS_MAX;
     }
 
     public @Nullable String keep() {
