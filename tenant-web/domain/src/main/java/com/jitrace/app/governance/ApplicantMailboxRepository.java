@@ -1,13 +1,19 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code applicant_mailbox} in the open database. */
+/** Where applicants get their mail, until the decision. */
 @Dependent
 class ApplicantMailboxRepository {
+
+    /** @param sealedKey opens the page of the application */
+    record Mailbox(Recipient to, String sealedKey) {}
 
     private final Session session;
 
@@ -16,18 +22,27 @@ class ApplicantMailboxRepository {
         this.session = session;
     }
 
-    void flush() {
+    void insert(String applicationId, Recipient to, String sealedKey) {
+        // the row refers to the application, which may not be written yet
         session.flush();
-    }
-
-    void insert(String applicationId, String address, String stored, String seal) {
         Sql.of(
                         "INSERT INTO applicant_mailbox (application_id, address, language, sealed_key) VALUES (?, ?, ?, ?)",
                         applicationId,
-                        address,
-                        stored,
-                        seal)
+                        to.address(),
+                        to.language().stored(),
+                        sealedKey)
                 .execute(session);
+    }
+
+    Optional<Mailbox> lock(String applicationId) {
+        return Sql.of(
+                        "SELECT address, language, sealed_key FROM applicant_mailbox WHERE application_id = ? FOR UPDATE",
+                        applicationId)
+                .first(
+                        session,
+                        row -> new Mailbox(
+                                new Recipient(row.getString("address"), Language.ofStored(row.getString("language"))),
+                                row.getString("sealed_key")));
     }
 
     void delete(String applicationId) {

@@ -4,13 +4,10 @@ import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.mail.Letter;
 import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.mail.Recipient;
-import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Locale;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Sends applicants the address of their page, and the decision. Anyone can name any mailbox, so the letters hold no word of the applicant. */
 @ApplicationScoped
@@ -19,15 +16,12 @@ class MailingApplicants {
 
     private final MailQueue mail;
     private final Sealing sealing;
-    private final Session session;
     private final ApplicantMailboxRepository applicantMailboxRepository;
 
     @Inject
-    MailingApplicants(
-            MailQueue mail, Sealing sealing, Session session, ApplicantMailboxRepository applicantMailboxRepository) {
+    MailingApplicants(MailQueue mail, Sealing sealing, ApplicantMailboxRepository applicantMailboxRepository) {
         this.mail = mail;
         this.sealing = sealing;
-        this.session = session;
         this.applicantMailboxRepository = applicantMailboxRepository;
     }
 
@@ -36,10 +30,7 @@ class MailingApplicants {
     }
 
     void received(Application application, String key, Recipient to) {
-        // the row refers to the application, which may not be written yet
-        applicantMailboxRepository.flush();
-        applicantMailboxRepository.insert(
-                application.id(), to.address(), to.language().stored(), sealing.seal(SEALED_AS, application.id(), key));
+        applicantMailboxRepository.insert(application.id(), to, sealing.seal(SEALED_AS, application.id(), key));
         mail.add(MailQueue.APPLICANTS, letter(to, "applied", application, key));
     }
 
@@ -47,18 +38,15 @@ class MailingApplicants {
     void move(Application application, Application.State next) {
         application.moveTo(next);
         if (next == Application.State.ADMITTED || next == Application.State.DECLINED) {
-            Sql.of(
-                            "SELECT address, language, sealed_key FROM applicant_mailbox WHERE application_id = ? FOR UPDATE",
-                            application.id())
-                    .list(
-                            session,
-                            row -> letter(
-                                    new Recipient(
-                                            row.getString("address"), Language.ofStored(row.getString("language"))),
+            applicantMailboxRepository
+                    .lock(application.id())
+                    .ifPresent(mailbox -> mail.add(
+                            MailQueue.APPLICANTS,
+                            letter(
+                                    mailbox.to(),
                                     next.name().toLowerCase(Locale.ROOT),
                                     application,
-                                    sealing.open(SEALED_AS, application.id(), row.getString("sealed_key"))))
-                    .forEach(letter -> mail.add(MailQueue.APPLICANTS, letter));
+                                    sealing.open(SEALED_AS, application.id(), mailbox.sealedKey()))));
             applicantMailboxRepository.delete(application.id());
         }
     }

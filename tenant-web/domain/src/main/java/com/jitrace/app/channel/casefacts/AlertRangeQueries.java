@@ -10,6 +10,7 @@ import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.transport.TransportRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ForeignReturnQueries;
+import com.jitrace.app.sync.readmodel.PartnerStockQueries;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -72,11 +73,8 @@ class AlertRangeQueries {
                         goods.ref());
             case LATE_SHIPMENT ->
                 Sql.of(
-                        "SELECT r.ref, r.first_index, r.last_index, '' AS places, r.addressee AS holder FROM rm_holding h"
-                                + " JOIN rm_run r ON r.ref = h.ref AND r.custodian = h.custodian AND r.addressee = h.addressee AND r.place = h.place AND r.status = h.status"
-                                + " WHERE h.addressee = ? AND ? IN ('', h.ref) AND ?",
-                        finding.partner(),
-                        goods.ref(),
+                        "SELECT h.ref, h.first_index, h.last_index, '' AS places, h.addressee AS holder FROM (?) h WHERE ?",
+                        PartnerStockQueries.runsExpectedBy(finding.partner(), goods.ref()),
                         arrivalQueriesFactory.create("h", now).isLate());
             case CONSUMER_REPORT ->
                 Sql.of(

@@ -7,6 +7,8 @@ import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
+import com.jitrace.app.sync.readmodel.RightsQueries;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.Dependent;
@@ -31,6 +33,7 @@ public record CaseFactQueries(
         ItemLineQueries.Factory itemLineQueriesFactory,
         CityCheckQueries cityCheckQueries,
         TerritoryQueries territoryQueries,
+        ItemHistoryQueries itemHistoryQueries,
         Session session,
         Alert alert,
         long now) {
@@ -137,21 +140,14 @@ public record CaseFactQueries(
             return List.of();
         }
         Map<String, String> names = caseFactQueriesFactory.names();
-        return Sql.of(
-                        "SELECT IF(captured_at > 0, captured_at, block_time) AS at, act, author, to_party, region FROM rm_event"
-                                + " WHERE ref = ? AND first_index <= ? AND last_index >= ? ORDER BY leaf_index DESC LIMIT ?",
-                        goods.ref(),
-                        goods.index(),
-                        goods.index(),
-                        STEPS_MAX)
-                .list(
-                        session,
-                        row -> new WayStep(
-                                row.getLong("at"),
-                                row.getString("act"),
-                                names.getOrDefault(row.getString("author"), ""),
-                                names.getOrDefault(row.getString("to_party"), ""),
-                                row.getString("region")));
+        return itemHistoryQueries.newestSteps(goods.ref(), goods.index(), STEPS_MAX).stream()
+                .map(step -> new WayStep(
+                        step.at(),
+                        step.act(),
+                        names.getOrDefault(step.author(), ""),
+                        names.getOrDefault(step.toParty(), ""),
+                        step.region()))
+                .toList();
     }
 
     /** Where the partner may sell the product at this time, in words; "" unless the alert is about goods outside their territory. */
@@ -182,6 +178,7 @@ public record CaseFactQueries(
         private final CityCheckQueries cityCheckQueries;
         private final TerritoryQueries territoryQueries;
         private final Session session;
+        private final ItemHistoryQueries itemHistoryQueries;
 
         @Inject
         Factory(
@@ -189,12 +186,14 @@ public record CaseFactQueries(
                 ItemLineQueries.Factory itemLineQueriesFactory,
                 CityCheckQueries cityCheckQueries,
                 TerritoryQueries territoryQueries,
-                Session session) {
+                Session session,
+                ItemHistoryQueries itemHistoryQueries) {
             this.alertRangeQueries = alertRangeQueries;
             this.itemLineQueriesFactory = itemLineQueriesFactory;
             this.cityCheckQueries = cityCheckQueries;
             this.territoryQueries = territoryQueries;
             this.session = session;
+            this.itemHistoryQueries = itemHistoryQueries;
         }
 
         public CaseFactQueries create(Alert alert, long now) {
@@ -204,6 +203,7 @@ public record CaseFactQueries(
                     itemLineQueriesFactory,
                     cityCheckQueries,
                     territoryQueries,
+                    itemHistoryQueries,
                     session,
                     alert,
                     now);
@@ -223,8 +223,7 @@ public record CaseFactQueries(
         /** Of the brand and its partners, by party. */
         Map<String, String> names() {
             Map<String, String> names = new HashMap<>();
-            Sql.of(
-                            "SELECT party_id, name FROM partner UNION SELECT id, name FROM rm_party WHERE name IS NOT NULL AND id IN (SELECT brand FROM rm_licence)")
+            Sql.of("SELECT party_id, name FROM partner UNION ?", RightsQueries.licensedBrands())
                     .list(session, row -> Map.entry(row.getString("party_id"), row.getString("name")))
                     .forEach(party -> names.put(party.getKey(), party.getValue()));
             return names;

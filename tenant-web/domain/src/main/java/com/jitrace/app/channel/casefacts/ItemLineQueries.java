@@ -3,8 +3,7 @@ package com.jitrace.app.channel.casefacts;
 import com.jitrace.app.goods.despatch.DespatchRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.sync.readmodel.ItemPackingQueries;
 import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -22,7 +21,7 @@ import org.hibernate.Session;
 /** Finds the units and shipments of an alert's items, in the caller's transaction on the brand's database. */
 record ItemLineQueries(
         DespatchRepository despatchRepository,
-        RunRepository runRepository,
+        ItemPackingQueries itemPackingQueries,
         Session session,
         String partner,
         Map<String, String> names) {
@@ -94,20 +93,16 @@ record ItemLineQueries(
         Map<String, Optional<DespatchAdvice>> numbers = new HashMap<>();
         Sql.of(
                         "SELECT e.first_index, e.last_index, COALESCE(c.sscc, e.prior_unit) AS case_number, IF(e.via_unit = e.prior_unit, '', COALESCE(p.sscc, e.via_unit)) AS pallet_number,"
-                                + " IF(e.captured_at > 0, e.captured_at, e.block_time) AS at, e.author, e.entry FROM rm_event e"
-                                + " LEFT JOIN unit_label c ON c.unit_id = e.prior_unit LEFT JOIN unit_label p ON p.unit_id = e.via_unit"
-                                + " WHERE e.ref = ? AND e.act = 'ship' AND e.first_index <= ? AND e.last_index >= ? AND e.to_party = ? ORDER BY e.leaf_index",
-                        ref,
-                        last,
-                        first,
-                        holder)
+                                + " e.shipped_at, e.author, e.entry FROM (?) e LEFT JOIN unit_label c ON c.unit_id = e.prior_unit"
+                                + " LEFT JOIN unit_label p ON p.unit_id = e.via_unit ORDER BY e.leaf_index",
+                        ItemPackingQueries.shipmentsTo(holder, ref, first, last))
                 .list(session, row -> {
                     Optional<DespatchAdvice> advice =
                             numbers.computeIfAbsent(row.getString("entry"), despatchRepository::adviceOf);
                     return packing(
                             row,
                             new ItemLine.Shipment(
-                                    row.getLong("at"),
+                                    row.getLong("shipped_at"),
                                     names.getOrDefault(row.getString("author"), ""),
                                     advice.map(DespatchAdvice::order).orElse(""),
                                     advice.map(DespatchAdvice::despatch).orElse("")));
@@ -117,13 +112,11 @@ record ItemLineQueries(
     }
 
     private List<IndexRanges.Range<Packing>> presentPackings(String ref, int first, int last) {
-        Sql packed =
-                Sql.of("r.ref = ? AND r.first_index <= ? AND r.last_index >= ? AND r.unit <> ''", ref, last, first);
         Map<String, Packing> byUnit = new HashMap<>();
         Sql.of(
-                        "SELECT u.id, COALESCE(c.sscc, u.id) AS case_number, COALESCE(p.sscc, u.inside) AS pallet_number FROM rm_run r JOIN rm_unit u ON u.id = r.unit"
-                                + " LEFT JOIN unit_label c ON c.unit_id = u.id LEFT JOIN unit_label p ON p.unit_id = u.inside WHERE ?",
-                        packed)
+                        "SELECT u.id, COALESCE(c.sscc, u.id) AS case_number, COALESCE(p.sscc, u.inside) AS pallet_number FROM (?) u"
+                                + " LEFT JOIN unit_label c ON c.unit_id = u.id LEFT JOIN unit_label p ON p.unit_id = u.inside",
+                        ItemPackingQueries.presentUnits(ref, first, last))
                 .list(
                         session,
                         row -> Map.entry(
@@ -133,8 +126,7 @@ record ItemLineQueries(
                                         row.getString("pallet_number"),
                                         ItemLine.Shipment.NONE)))
                 .forEach(unit -> byUnit.put(unit.getKey(), unit.getValue()));
-        return runRepository.unmarkedWhere(packed).stream()
-                .map(ItemRun::run)
+        return itemPackingQueries.packedRuns(ref, first, last).stream()
                 .map(run -> new IndexRanges.Range<>(
                         run.first(), run.last(), byUnit.getOrDefault(run.state().unit(), Packing.NONE)))
                 .toList();
@@ -151,18 +143,18 @@ record ItemLineQueries(
     @Dependent
     static class Factory {
         private final DespatchRepository despatchRepository;
-        private final RunRepository runRepository;
+        private final ItemPackingQueries itemPackingQueries;
         private final Session session;
 
         @Inject
-        Factory(DespatchRepository despatchRepository, RunRepository runRepository, Session session) {
+        Factory(DespatchRepository despatchRepository, ItemPackingQueries itemPackingQueries, Session session) {
             this.despatchRepository = despatchRepository;
-            this.runRepository = runRepository;
+            this.itemPackingQueries = itemPackingQueries;
             this.session = session;
         }
 
         ItemLineQueries create(String partner, Map<String, String> names) {
-            return new ItemLineQueries(despatchRepository, runRepository, session, partner, names);
+            return new ItemLineQueries(despatchRepository, itemPackingQueries, session, partner, names);
         }
     }
 }

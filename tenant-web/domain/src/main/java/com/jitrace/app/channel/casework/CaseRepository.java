@@ -7,13 +7,13 @@ import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ProblemReportRepository;
 import com.jitrace.app.consumer.report.ReportKind;
-import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.goods.media.CleanPhoto;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
@@ -25,7 +25,15 @@ class CaseRepository {
     private static final List<ReportKind> DOUBTING_THE_CODE = List.of(
             ReportKind.COPIED, ReportKind.UNAUTHORISED_SELLER, ReportKind.CODE_MISSING, ReportKind.FOREIGN_LINK);
 
-    record ReportedItem(String ref, int itemIndex) {}
+    private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
+
+    /** Counts the sources of reports {@code r}. Each report whose source is not known is one. */
+    private static final String SOURCES =
+            "COUNT(DISTINCT NULLIF(r.source_hash, 0)) + SUM(r.source_hash = 0) AS sources";
+
+    record OpenAlert(long id, String subject) {}
+
+    private record ReportedItem(String ref, int itemIndex) {}
 
     private final Session session;
     private final AlertRepository alertRepository;
@@ -38,26 +46,64 @@ class CaseRepository {
         this.problemReportRepository = problemReportRepository;
     }
 
-    /** The operators' reports name no product, so they raise nothing. */
-    boolean isNewReport(ProblemReport report) {
-        return !report.productId().isEmpty()
-                && report.status() != ReportStatus.CLOSED
-                && Sql.of("SELECT COUNT(*) FROM case_report WHERE report_id = ? AND raised", report.id())
-                                .number(session)
-                        == 0;
+    /** Whether the report has raised an alert. */
+    boolean hasRaised(String reportId) {
+        return Sql.of("SELECT COUNT(*) FROM case_report WHERE report_id = ? AND raised", reportId)
+                        .number(session)
+                > 0;
     }
 
-    /** Only then does the item's page change unasked. A second source about another item of the alert is not enough. */
-    boolean isItemCorroborated(Sql reports, ProblemReport report) {
-        return !report.ref().isEmpty()
-                && Sql.of(
-                                        "SELECT " + RaisingReportAlerts.SOURCES
-                                                + " FROM ? WHERE r.ref = ? AND r.item_index = ?",
-                                        reports,
-                                        report.ref(),
-                                        report.itemIndex())
-                                .number(session)
-                        > 1;
+    /** The open alert for reports whose subject begins with this text. */
+    Optional<OpenAlert> lockOpenAlert(String subjectStart) {
+        return Sql.of(
+                        "SELECT id, subject FROM alert WHERE kind = ? AND subject LIKE ? AND closed_as = 0 FOR UPDATE",
+                        AlertKind.CONSUMER_REPORT.name(),
+                        subjectStart + "%")
+                .first(session, OpenAlert.class);
+    }
+
+    /** Counts the reports that raised an alert, together with a further one. */
+    ReportTally tallyWith(long alertId, ProblemReport report) {
+        return Sql.of(
+                        "SELECT COUNT(*) AS reports, COUNT(DISTINCT NULLIF(ref, ''), item_index) AS items, COUNT(DISTINCT reported_at DIV ?) AS days, "
+                                + SOURCES + " FROM ?",
+                        DAY_MILLIS,
+                        reportsWith(alertId, report))
+                .list(
+                        session,
+                        row -> new ReportTally(
+                                report.words().kind(),
+                                row.getInt("reports"),
+                                row.getInt("items"),
+                                row.getInt("days"),
+                                row.getInt("sources")))
+                .getFirst();
+    }
+
+    /** The regions of the same reports, the most frequent first. */
+    List<String> regionsWith(long alertId, ProblemReport report) {
+        return Sql.of(
+                        "SELECT region FROM ? WHERE region <> '' GROUP BY region ORDER BY COUNT(*) DESC, region",
+                        reportsWith(alertId, report))
+                .texts(session);
+    }
+
+    /** The sources of those of the same reports that are about the further one's item. */
+    long countSourcesOfItem(long alertId, ProblemReport report) {
+        return Sql.of(
+                        "SELECT " + SOURCES + " FROM ? WHERE r.ref = ? AND r.item_index = ?",
+                        reportsWith(alertId, report),
+                        report.ref(),
+                        report.itemIndex())
+                .number(session);
+    }
+
+    private static Sql reportsWith(long alertId, ProblemReport report) {
+        return Sql.of(
+                "(SELECT report_id FROM case_report WHERE alert_id = ? AND raised UNION SELECT id FROM problem_report WHERE id = ?) c"
+                        + " JOIN problem_report r ON r.id = c.report_id",
+                alertId,
+                report.id());
     }
 
     /** A person now stands behind what single sources have said so far. Later reports do not inherit that. */
@@ -72,11 +118,11 @@ class CaseRepository {
                 .forEach(item -> alertRepository.addCode(id, item.ref(), item.itemIndex()));
     }
 
-    void markReportRaised(long alertId, String problemReportId) {
+    void markReportRaised(long alertId, String reportId) {
         Sql.of(
                         "INSERT INTO case_report (alert_id, report_id, raised) VALUES (?, ?, TRUE) ON DUPLICATE KEY UPDATE raised = TRUE",
                         alertId,
-                        problemReportId)
+                        reportId)
                 .execute(session);
     }
 
@@ -130,7 +176,7 @@ class CaseRepository {
     boolean hasReport(long id, String reportId) {
         return Sql.of("SELECT COUNT(*) FROM case_report WHERE alert_id = ? AND report_id = ?", id, reportId)
                         .number(session)
-                == 0;
+                > 0;
     }
 
     void attachReport(long id, String reportId) {

@@ -136,7 +136,7 @@ public class WorkingOnCases {
                         return CaseOutcome.NO_REPORT;
                     }
                     String reportId = found.getFirst().id();
-                    if (caseRepository.hasReport(id, reportId)) {
+                    if (!caseRepository.hasReport(id, reportId)) {
                         caseRepository.attachReport(id, reportId);
                         add(id, CaseStep.REPORT, found.getFirst().reference(), "");
                     }

@@ -5,7 +5,6 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.Strength;
-import com.jitrace.app.consumer.scananalysis.DestinationQueries;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.goods.arrival.ArrivalQueries;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
@@ -13,6 +12,7 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.readmodel.ForeignReturnQueries;
+import com.jitrace.app.sync.readmodel.PartnerStockQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Finds the sightings, deliveries and returns from which alerts are made. */
 @Dependent
 class DetectionQueries {
     private static final int STRONG_FROM_MISSING_ITEMS = 100;
@@ -74,18 +74,6 @@ class DetectionQueries {
         return sightingRepositoryFactory.create(lot.condition());
     }
 
-    static SightingRepository withoutAlerted(SightingRepository all, List<String> alerted) {
-        return all.and("NOT (?)", DestinationQueries.in(alerted));
-    }
-
-    static SightingRepository withoutLot(SightingRepository withoutAlert, SightingRepository.PartnerLot lot) {
-        return withoutAlert.and("NOT (?)", lot.condition());
-    }
-
-    SightingRepository sightingsSinceDay(String party, Duration minus) {
-        return sightingRepositoryFactory.create(Sql.of("holder = ? AND epoch_day >= ?", party, minus.toDays()));
-    }
-
     SightingRepository sightingsOfLostGoods() {
         return sightingRepositoryFactory.create(SightingRepository.among(GoodsMarkRepository.lostItems()));
     }
@@ -130,9 +118,10 @@ class DetectionQueries {
 
     long nextReviewAt() {
         Sql firstCause = Sql.of(
-                "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?), 0, (SELECT COALESCE(MIN(due), ?) FROM rm_holding WHERE due > 0 AND product_id <> ''))",
+                "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?), 0, (SELECT COALESCE(MIN(due), ?) FROM (?) h))",
                 GoodsMarkRepository.lostItems(),
-                Chore.NEVER);
+                Chore.NEVER,
+                PartnerStockQueries.expectedGoods());
         return firstCause.number(session);
     }
 
@@ -149,10 +138,11 @@ class DetectionQueries {
                         """
                 SELECT h.addressee, COALESCE(MAX(a.decided_at), 0) AS decided_at, IF(MIN(h.product_id) = MAX(h.product_id), MIN(h.product_id), '') AS product_id,
                   IF(MIN(h.ref) = MAX(h.ref), MIN(h.ref), '') AS ref, MIN(h.since) AS since, MIN(h.due) AS due, SUM(h.items) AS items
-                FROM rm_holding h JOIN partner p ON p.party_id = h.addressee LEFT JOIN (?) a ON a.partner = h.addressee
-                WHERE ? AND h.product_id <> '' AND h.due > COALESCE(a.decided_at, 0) AND NOT EXISTS (SELECT 1 FROM delivery_report d
+                FROM (?) h JOIN partner p ON p.party_id = h.addressee LEFT JOIN (?) a ON a.partner = h.addressee
+                WHERE ? AND h.due > COALESCE(a.decided_at, 0) AND NOT EXISTS (SELECT 1 FROM delivery_report d
                   WHERE d.ref = h.ref AND d.receiver = h.addressee AND d.ended = '' AND d.kind = 'MISSING')
                 GROUP BY h.addressee""",
+                        PartnerStockQueries.expectedGoods(),
                         AlertRepository.lastDecisions(AlertKind.LATE_SHIPMENT),
                         arrivalQueriesFactory.create("h", now).isLate())
                 .list(session, LateGoods.class);

@@ -132,7 +132,7 @@ record Diversions(
         return Optional.of(abroad)
                 .filter(CountryShare::isMost)
                 .map(share -> new Signs(
-                        sold.and("abroad"), false, List.of(new AlertFinding.Reason("sales-abroad", share.percent()))));
+                        sold.abroad(), false, List.of(new AlertFinding.Reason("sales-abroad", share.percent()))));
     }
 
     private static AlertFinding ofPartner(AlertKind kind, String party, Signs signs) {
@@ -165,7 +165,7 @@ record Diversions(
             reasons.add(new AlertFinding.Reason("guessed-too", shares.guessedOutside()));
         }
         if (named || abroad) {
-            return Optional.of(new Signs(outside.and("NOT guessed OR abroad"), false, reasons));
+            return Optional.of(new Signs(outside.namedOrAbroad(), false, reasons));
         }
         return Optional.of(all)
                 .filter(some -> shares.isScattered(thresholds))
@@ -179,11 +179,11 @@ record Diversions(
         List<String> alerted = standing(party)
                 .flatMap(finding -> finding.destination().stream())
                 .toList();
-        SightingRepository rest = alerted.isEmpty() ? all : DetectionQueries.withoutAlerted(all, alerted);
+        SightingRepository rest = alerted.isEmpty() ? all : all.withoutDestinations(alerted);
         return Optional.of(count.apply(rest))
                 .filter(shares -> shares.isScattered(thresholds))
                 .map(shares -> new Signs(
-                        rest.with(Concern.OUTSIDE).and("NOT guessed"),
+                        rest.with(Concern.OUTSIDE).named(),
                         true,
                         List.of(
                                 new AlertFinding.Reason("share-outside", 100L * shares.namedOutside() / shares.named()),
@@ -193,7 +193,7 @@ record Diversions(
     private Optional<Signs> byGuesses(SightingRepository outside, LotSightings shares) {
         return shares.seemsDiverted(thresholds)
                 ? Optional.of(new Signs(
-                        outside.and("guessed"),
+                        outside.guessed(),
                         true,
                         List.of(new AlertFinding.Reason(
                                 "guessed-share-outside", 100L * shares.guessedOutside() / shares.guessed()))))
@@ -206,11 +206,9 @@ record Diversions(
         return outside.topCountry(thresholds.divertedItems())
                 .map(shareIn)
                 .filter(share -> share.standsOutFrom(
-                        DetectionQueries.withoutLot(withoutAlert(lot.holder()), lot)
-                                .shareIn(share.country()),
-                        thresholds))
+                        withoutAlert(lot.holder()).withoutLot(lot).shareIn(share.country()), thresholds))
                 .map(share -> new Signs(
-                        outside.and("NOT guessed OR abroad"),
+                        outside.namedOrAbroad(),
                         false,
                         List.of(
                                 new AlertFinding.Reason("one-country", share.country()),
@@ -221,7 +219,7 @@ record Diversions(
         SightingRepository rest = recent(party).with(Concern.NONE, Concern.OUTSIDE);
         for (AlertFinding finding : standing(party).toList()) {
             if (!finding.isOfPartner() && finding.destination().isEmpty()) {
-                rest = DetectionQueries.withoutLot(rest, lotOf(finding));
+                rest = rest.withoutLot(lotOf(finding));
             }
         }
         return rest;
@@ -235,7 +233,7 @@ record Diversions(
     }
 
     private SightingRepository recent(String party) {
-        return detectionQueries.sightingsSinceDay(party, Duration.ofMillis(now).minus(AlertFinding.PARTNER_PERIOD));
+        return detectionQueries.sightingsSince(party, now - AlertFinding.PARTNER_PERIOD.toMillis());
     }
 
     private static SightingRepository.PartnerLot lotOf(AlertFinding finding) {

@@ -90,13 +90,11 @@ class FollowingMarks implements Subscriber {
         SightingRepository outside = detectionQueries
                 .sightingsSince(territory.party(), territory.from())
                 .with(Concern.OUTSIDE);
-        SightingRepository fitting = outside.and(
-                SightingRepository.AREA + " IN (?)",
-                outside.places(Integer.MAX_VALUE).stream()
-                        .filter(place -> Areas.overlap(territory.areas(), place))
-                        .toList());
+        SightingRepository fitting = outside.inAreas(outside.places(Integer.MAX_VALUE).stream()
+                .filter(place -> Areas.overlap(territory.areas(), place))
+                .toList());
         List<SightingRepository.PartnerLot> lots = fitting.lots();
-        fitting.and("abroad").delete();
+        fitting.abroad().delete();
         fitting.changeTo(Concern.NONE);
         judgeAgain(diversions, lots);
     }

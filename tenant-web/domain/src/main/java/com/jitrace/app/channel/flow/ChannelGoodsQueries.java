@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** The products and partners by which checks can be filtered. */
 @Dependent
 class ChannelGoodsQueries {
     private static final int CHOICES_MAX = 10_000;
@@ -18,14 +18,24 @@ class ChannelGoodsQueries {
         this.session = session;
     }
 
-    List<ReadingChannels.Subject> subjects(String table, String id, String checked, String chosen) {
+    /** The chosen one first, then by name. */
+    List<ReadingChannels.Subject> checkedProducts(String chosen) {
+        return subjects("product", "id", Sql.of("SELECT DISTINCT product_id FROM check_day"), chosen);
+    }
+
+    /** The chosen one first, then by name. */
+    List<ReadingChannels.Subject> sightedPartners(String chosen) {
+        return subjects("partner", "party_id", Sql.of("SELECT DISTINCT holder FROM item_sighting"), chosen);
+    }
+
+    private List<ReadingChannels.Subject> subjects(String table, String id, Sql checked, String chosen) {
         return Sql.of(
                         "SELECT " + id + ", name FROM " + table + " WHERE " + id + " IN (?) OR " + id + " = ? ORDER BY "
                                 + id + " = ? DESC, name LIMIT ?",
-                        Sql.of(checked).texts(session),
+                        checked.texts(session),
                         Sql.ascii(chosen),
                         Sql.ascii(chosen),
                         CHOICES_MAX)
-                .list(session, row -> new ReadingChannels.Subject(row.getString(1), row.getString(2)));
+                .list(session, row -> new ReadingChannels.Subject(row.getString(id), row.getString("name")));
     }
 }

@@ -43,6 +43,8 @@ public record ChannelQueries(
         Optional<ChannelSumQueries> kept) {
     private static final int TOP_PLACES_MAX = 3;
     private static final int RANKED_FROM_ITEMS_ABROAD = 2;
+    private static final String ITEM_COUNTS =
+            "COUNT(DISTINCT ref, item_index) AS items, COUNT(DISTINCT ref, IF(guessed, NULL, item_index)) AS named_items";
     private static final String BY_REGION = "item_sighting FORCE INDEX (item_sighting_concern)";
     private static final String BY_CITY = "item_sighting FORCE INDEX (item_sighting_city)";
     private static final String OF_PARTNERS = "item_sighting FORCE INDEX (item_sighting_holder)";
@@ -203,8 +205,8 @@ public record ChannelQueries(
         Map<String, Long> alerts = Sql.of("SELECT partner, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY partner")
                 .sums(session);
         Map<String, String> names = byKey(
-                Sql.of("SELECT party_id, name FROM partner WHERE party_id IN (?)", outside.keySet()),
-                row -> row.getString(2));
+                Sql.of("SELECT party_id AS group_key, name FROM partner WHERE party_id IN (?)", outside.keySet()),
+                row -> row.getString("name"));
         return mostFirst(outside)
                 .map(sum -> new PartnerRank(
                         sum.getKey(),
@@ -253,14 +255,19 @@ public record ChannelQueries(
     private Map<String, CheckCounts> checks(String key) {
         Sql query = filter.partner().isEmpty()
                 ? Sql.of(
-                        "SELECT " + key + ", SUM(checks), SUM(IF(place = '', 0, checks - guessed)), SUM(guessed)"
+                        "SELECT " + key
+                                + " AS group_key, SUM(checks) AS all_checks, SUM(IF(place = '', 0, checks - guessed)) AS named_checks, SUM(guessed) AS guessed_checks"
                                 + " FROM check_day IGNORE INDEX (check_day_place) WHERE checks > 0 AND ? GROUP BY 1",
                         ofFilter())
                 : Sql.of(
-                        "SELECT " + key + ", COUNT(*), SUM(1 - guessed), SUM(guessed) FROM " + OF_PARTNERS
-                                + " WHERE place <> '' AND concern <> 'SOLD' AND ? GROUP BY 1",
+                        "SELECT " + key
+                                + " AS group_key, COUNT(*) AS all_checks, SUM(1 - guessed) AS named_checks, SUM(guessed) AS guessed_checks FROM "
+                                + OF_PARTNERS + " WHERE place <> '' AND concern <> 'SOLD' AND ? GROUP BY 1",
                         ofFilter());
-        return byKey(query, row -> new CheckCounts(row.getLong(2), row.getLong(3), row.getLong(4)));
+        return byKey(
+                query,
+                row -> new CheckCounts(
+                        row.getLong("all_checks"), row.getLong("named_checks"), row.getLong("guessed_checks")));
     }
 
     private Map<String, CheckCounts> checksByRegion() {
@@ -299,24 +306,22 @@ public record ChannelQueries(
     private Map<String, OutsideItems> outside(String index, String key) {
         return byKey(
                 Sql.of(
-                        "SELECT " + key
-                                + ", COUNT(DISTINCT ref, item_index), COUNT(DISTINCT ref, IF(guessed, NULL, item_index))"
-                                + " FROM " + index + " WHERE concern = ? AND ? GROUP BY 1",
+                        "SELECT " + key + " AS group_key, " + ITEM_COUNTS + " FROM " + index
+                                + " WHERE concern = ? AND ? GROUP BY 1",
                         Concern.OUTSIDE.name(),
                         ofFilter()),
-                row -> new OutsideItems(row.getLong(2), row.getLong(2) - row.getLong(3)));
+                row -> new OutsideItems(row.getLong("items"), row.getLong("items") - row.getLong("named_items")));
     }
 
     private Map<String, Voices> voices(String index, String key, Sql condition, Sql having) {
         return byKey(
                 Sql.of(
-                        "SELECT " + key + ", " + SightingRepository.VOICES
-                                + ", COUNT(DISTINCT ref, item_index), COUNT(DISTINCT ref, IF(guessed, NULL, item_index))"
+                        "SELECT " + key + " AS group_key, " + SightingRepository.VOICES + " AS voices, " + ITEM_COUNTS
                                 + " FROM " + index + " WHERE concern = ? AND ? GROUP BY 1 HAVING ?",
                         Concern.OUTSIDE.name(),
                         condition,
                         having),
-                row -> new Voices(row.getLong(2), row.getLong(3), row.getLong(4)));
+                row -> new Voices(row.getLong("voices"), row.getLong("items"), row.getLong("named_items")));
     }
 
     private static Map<String, OutsideItems> counted(Map<String, Voices> voices) {
@@ -341,7 +346,7 @@ public record ChannelQueries(
     }
 
     private <T> Map<String, T> byKey(Sql query, Sql.RowReader<T> value) {
-        return query.list(session, row -> Map.entry(row.getString(1), value.read(row))).stream()
+        return query.list(session, row -> Map.entry(row.getString("group_key"), value.read(row))).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 

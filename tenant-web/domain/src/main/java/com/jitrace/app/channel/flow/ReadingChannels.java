@@ -91,10 +91,8 @@ public class ReadingChannels {
         return databases.inTransaction(
                 user.required().organisation(),
                 () -> new Choices(
-                        channelGoodsQueries.subjects(
-                                "product", "id", "SELECT DISTINCT product_id FROM check_day", filter.product()),
-                        channelGoodsQueries.subjects(
-                                "partner", "party_id", "SELECT DISTINCT holder FROM item_sighting", filter.partner()),
+                        channelGoodsQueries.checkedProducts(filter.product()),
+                        channelGoodsQueries.sightedPartners(filter.partner()),
                         itemCheckRepository.places().stream()
                                 .filter(place -> !place.isEmpty())
                                 .toList()));

@@ -10,6 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Lets a partner read and answer the questions that brands sent to it. */
 @ApplicationScoped
@@ -41,7 +42,7 @@ public class AnsweringBrands {
     /** A question is answered once. */
     public CaseOutcome answer(String id, String words) {
         return unitOfWork.inTransaction(() -> {
-            List<BrandQuestion> question = CaseQuestionRepository.findReceived(caseQuestionRepository, id);
+            Optional<BrandQuestion> question = caseQuestionRepository.findReceived(id);
             if (question.isEmpty()) {
                 return CaseOutcome.NOT_FOUND;
             } else if (!CaseEntry.areWords(words)) {
@@ -49,7 +50,7 @@ public class AnsweringBrands {
             } else if (!caseQuestionRepository.answer(id, words.strip(), unitOfWork.now())) {
                 return CaseOutcome.ALREADY_ANSWERED;
             }
-            events.publish(new BrandAnswered(question.getFirst().id()));
+            events.publish(new BrandAnswered(question.get().id()));
             return CaseOutcome.DONE;
         });
     }

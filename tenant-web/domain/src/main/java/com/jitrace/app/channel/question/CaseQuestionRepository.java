@@ -66,7 +66,7 @@ class CaseQuestionRepository {
     }
 
     /** @param condition with order and limit */
-    List<BrandQuestion> where(Sql condition) {
+    private List<BrandQuestion> where(Sql condition) {
         return Sql.of("SELECT * FROM case_question WHERE ?", condition)
                 .list(
                         session,
@@ -99,23 +99,24 @@ class CaseQuestionRepository {
 
     private List<ItemLine> lines(String id) {
         return Sql.of(
-                        "SELECT ref, first_index, last_index, case_number, pallet_number, shipped_at, IF(areas = '', places, areas) FROM case_question_item WHERE question_id = ? ORDER BY ref, first_index",
+                        "SELECT ref, first_index, last_index, case_number, pallet_number, shipped_at, IF(areas = '', places, areas) AS finest_places FROM case_question_item WHERE question_id = ? ORDER BY ref, first_index",
                         id)
                 .list(
                         session,
                         row -> new ItemLine(
-                                new ItemNumbers(row.getString(1), row.getInt(2), row.getInt(3)),
-                                row.getString(4),
-                                row.getString(5),
-                                new ItemLine.Shipment(row.getLong(6), "", "", ""),
-                                CheckPlace.read(row.getString(7)),
+                                new ItemNumbers(
+                                        row.getString("ref"), row.getInt("first_index"), row.getInt("last_index")),
+                                row.getString("case_number"),
+                                row.getString("pallet_number"),
+                                new ItemLine.Shipment(row.getLong("shipped_at"), "", "", ""),
+                                CheckPlace.read(row.getString("finest_places")),
                                 ""));
     }
 
     List<BrandQuestion> received(int rowsMax, int offset) {
-        return this.where(Sql.of(
+        return where(Sql.of(
                 "alert_id = ? ORDER BY answered_at > 0, asked_at DESC, id LIMIT ? OFFSET ?",
-                CaseQuestionRepository.RECEIVED,
+                RECEIVED,
                 rowsMax,
                 offset));
     }
@@ -123,12 +124,13 @@ class CaseQuestionRepository {
     Map<String, Long> unansweredByBrand() {
         return Sql.of(
                         "SELECT brand_name, COUNT(*) FROM case_question WHERE alert_id = ? AND answered_at = 0 GROUP BY brand_name",
-                        CaseQuestionRepository.RECEIVED)
+                        RECEIVED)
                 .sums(session);
     }
 
-    static List<BrandQuestion> findReceived(CaseQuestionRepository questions, String id) {
-        return questions.where(Sql.of("id = ? AND alert_id = ?", Sql.ascii(id), CaseQuestionRepository.RECEIVED));
+    Optional<BrandQuestion> findReceived(String id) {
+        return where(Sql.of("id = ? AND alert_id = ?", Sql.ascii(id), RECEIVED)).stream()
+                .findFirst();
     }
 
     boolean hasUnanswered(long id) {

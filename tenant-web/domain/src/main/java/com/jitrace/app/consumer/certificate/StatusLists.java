@@ -5,10 +5,10 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.CursorRepository;
 import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.sync.readmodel.OwnerHistoryQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Json;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
-import org.hibernate.Session;
 
 /**
  * Says which credentials have ended or rest (W3C Bitstring Status List 1.0). A credential's bit is the place in the log of the entry that made its
@@ -32,7 +31,8 @@ public class StatusLists {
     /** The smallest list that the standard allows. */
     static final int BITS = 131_072;
 
-    static final List<String> MAKE_AN_OWNER = List.of("claim", "transfer", "recover");
+    private static final String REVOCATION = "revocation";
+    private static final List<String> PURPOSES = List.of(REVOCATION, "suspension");
 
     private static final int LISTS_KEPT_MAX = 1_000;
     private static final Duration LIST_KEPT = Duration.ofMinutes(1);
@@ -49,8 +49,8 @@ public class StatusLists {
     private final BrandSigners signers;
     private final BaseUrl base;
     private final Clock clock;
-    private final Session session;
     private final CursorRepository cursorRepository;
+    private final OwnerHistoryQueries ownerHistoryQueries;
 
     @Inject
     StatusLists(
@@ -59,22 +59,21 @@ public class StatusLists {
             BrandSigners signers,
             BaseUrl base,
             Clock clock,
-            Session session,
-            CursorRepository cursorRepository) {
+            CursorRepository cursorRepository,
+            OwnerHistoryQueries ownerHistoryQueries) {
         this.databases = databases;
         this.batchOwnerRepository = batchOwnerRepository;
         this.signers = signers;
         this.base = base;
         this.clock = clock;
-        this.session = session;
         this.cursorRepository = cursorRepository;
+        this.ownerHistoryQueries = ownerHistoryQueries;
     }
 
     /** The value of a credential's {@code credentialStatus}. Its lists are secured like the credential itself. */
     Json entries(Owner owner, boolean jwt) {
         long leaf = owner.since().leafIndex();
-        return new Json.Array(CertificateQueries.purposes().stream()
-                .sorted()
+        return new Json.Array(PURPOSES.stream()
                 .<Json>map(purpose -> CanonicalJson.EMPTY
                         .with("type", "BitstringStatusListEntry")
                         .with("statusPurpose", purpose)
@@ -85,35 +84,35 @@ public class StatusLists {
 
     /** A signed list; empty for an unknown batch or purpose. */
     public Optional<byte[]> list(String ref, String purpose, int number, boolean jwt) {
-        Sql isSet = CertificateQueries.SET_IF.get(purpose);
-        if (isSet == null || number < 0 || !ref.matches("[0-9A-Z]{5}")) {
+        if (!PURPOSES.contains(purpose) || number < 0 || !ref.matches("[0-9A-Z]{5}")) {
             return Optional.empty();
         }
-        long first = (long) number * BITS;
-        Sql set = Sql.of(
-                "SELECT e.leaf_index - ? FROM rm_event e WHERE e.ref = ? AND e.act IN (?)"
-                        + " AND e.leaf_index BETWEEN ? AND ? AND ?",
-                first,
-                ref,
-                MAKE_AN_OWNER,
-                first,
-                first + BITS - 1,
-                isSet);
         String address = address(ref, purpose, number, jwt);
         return batchOwnerRepository.owner(ref).map(brand -> {
-            Edition edition = new Edition(address, databases.readOnly(brand, () -> cursorRepository.height()));
-            return signed.get(edition, missing -> sign(brand, address, purpose, set, jwt))
+            Edition edition = new Edition(address, databases.readOnly(brand, cursorRepository::height));
+            return signed.get(
+                            edition,
+                            missing -> sign(brand, address, purpose, setBits(brand, ref, purpose, number), jwt))
                     .clone();
         });
     }
 
-    private byte[] sign(OrganisationId brand, String address, String purpose, Sql set, boolean jwt) {
+    private List<Integer> setBits(OrganisationId brand, String ref, String purpose, int number) {
+        long first = (long) number * BITS;
+        long last = first + BITS - 1;
+        List<Long> leaves = databases.inTransaction(
+                brand,
+                () -> purpose.equals(REVOCATION)
+                        ? ownerHistoryQueries.endedOwnerships(ref, first, last)
+                        : ownerHistoryQueries.ownershipsOfStolenItems(ref, first, last));
+        return leaves.stream().map(leaf -> (int) (leaf - first)).toList();
+    }
+
+    private byte[] sign(OrganisationId brand, String address, String purpose, List<Integer> set, boolean jwt) {
         CanonicalJson subject = CanonicalJson.EMPTY
                 .with("type", "BitstringStatusList")
                 .with("statusPurpose", purpose)
-                .with(
-                        "encodedList",
-                        encoded(databases.inTransaction(brand, () -> set.list(session, row -> row.getInt(1)))));
+                .with("encodedList", encoded(set));
         CredentialIssuer issuer = signers.forCredentials(brand);
         CanonicalJson list = issuer.credential("BitstringStatusListCredential", subject, clock.millis())
                 .with("id", address);

@@ -11,7 +11,6 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.chain.entry.Dispute;
@@ -19,6 +18,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The brand's side of a dispute. The validators enforce its limits: no voiding without notice, and none against a recorded sale. */
 @ApplicationScoped
@@ -64,18 +64,15 @@ public class DecidingDisputes {
 
     /** The open cases, oldest first, and then the decided ones, newest first. Pages are counted from 0. */
     public List<DisputeFile> page(int number) {
-        return files(Sql.of(
-                "TRUE ORDER BY decision <> 'OPEN', IF(decision = 'OPEN', opened_at, -opened_at), id LIMIT ? OFFSET ?",
-                PAGE_ROWS,
-                (long) number * PAGE_ROWS));
+        return files(() -> ownerDisputeRepository.page((long) number * PAGE_ROWS, PAGE_ROWS));
     }
 
     public long countOpen() {
         return unitOfWork.inTransaction(() -> ownerDisputeRepository.countOpen());
     }
 
-    private List<DisputeFile> files(Sql condition) {
-        return unitOfWork.inTransaction(() -> ownerDisputeRepository.where(condition)).stream()
+    private List<DisputeFile> files(Supplier<List<DisputeCase>> cases) {
+        return unitOfWork.inTransaction(cases).stream()
                 .flatMap(dispute -> items.findStored(dispute.item()).stream()
                         .map(item -> new DisputeFile(dispute, item, relay.read(item, () -> steps(dispute.id(), item)))))
                 .toList();
@@ -118,7 +115,7 @@ public class DecidingDisputes {
         if (step == DisputeStep.MARK && !rules.haveDisputes()) {
             return OwnerRefusal.RULES_TOO_OLD.answer();
         }
-        return files(Sql.of("id = ?", Sql.ascii(id))).stream()
+        return files(() -> ownerDisputeRepository.find(id).stream().toList()).stream()
                 .findFirst()
                 .map(file -> relay.alone(file.item(), () -> take(file, step)))
                 .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);

@@ -23,7 +23,7 @@ class OwnerDisputeRepository {
         this.claimRightRepositoryFactory = claimRightRepositoryFactory;
     }
 
-    List<DisputeCase> where(Sql condition) {
+    private List<DisputeCase> where(Sql condition) {
         return Sql.of(
                         "SELECT id, item, buyer_key, buyer_words, holder_words, opened_at, decision, outbox_id"
                                 + " FROM owner_dispute WHERE ?",
@@ -31,14 +31,14 @@ class OwnerDisputeRepository {
                 .list(
                         session,
                         row -> new DisputeCase(
-                                row.getString(1),
-                                ItemName.parse(row.getString(2)),
-                                row.getString(3),
-                                row.getString(4),
-                                row.getString(5),
-                                row.getLong(6),
-                                DisputeCase.Outcome.valueOf(row.getString(7)),
-                                row.getLong(8)));
+                                row.getString("id"),
+                                ItemName.parse(row.getString("item")),
+                                row.getString("buyer_key"),
+                                row.getString("buyer_words"),
+                                row.getString("holder_words"),
+                                row.getLong("opened_at"),
+                                DisputeCase.Outcome.valueOf(row.getString("decision")),
+                                row.getLong("outbox_id")));
     }
 
     List<DisputeCase> openOf(OwnableItem item) {
@@ -79,5 +79,16 @@ class OwnerDisputeRepository {
     void setSubmission(long outboxId, String disputeCaseId) {
         Sql.of("UPDATE owner_dispute SET outbox_id = ? WHERE id = ?", outboxId, disputeCaseId)
                 .execute(session);
+    }
+
+    List<DisputeCase> page(long offset, int rowsMax) {
+        return where(Sql.of(
+                "TRUE ORDER BY decision <> 'OPEN', IF(decision = 'OPEN', opened_at, -opened_at), id LIMIT ? OFFSET ?",
+                rowsMax,
+                offset));
+    }
+
+    Optional<DisputeCase> find(String id) {
+        return where(Sql.of("id = ?", Sql.ascii(id))).stream().findFirst();
     }
 }

@@ -51,12 +51,11 @@ public class AnsweringOwnerMail {
         List<Long> ids = ownerContactRepository.withToken(token).stream()
                 .map(Contact::id)
                 .toList();
-        String change = switch (choice) {
-            case CONFIRM -> "UPDATE owner_contact SET confirmed = TRUE";
-            case STOP_NEWS -> "UPDATE owner_contact SET news = FALSE";
-            case ERASE -> "DELETE FROM owner_contact";
-        };
-        ownerContactRepository.change(change, ids);
+        switch (choice) {
+            case CONFIRM -> ownerContactRepository.confirm(ids);
+            case STOP_NEWS -> ownerContactRepository.stopNews(ids);
+            case ERASE -> ownerContactRepository.erase(ids);
+        }
         return ids.size();
     }
 }

@@ -3,36 +3,26 @@ package com.jitrace.app.consumer.message;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.CertificationQueries;
+import com.jitrace.app.sync.readmodel.OwnerHistoryQueries;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** The table of contacts, in the caller's transaction on a brand's database. */
 @Dependent
 class OwnerContactRepository {
 
-    /** After these acts an item has no owner. */
-    static final Set<String> RELEASING_ACTS = Set.of("renounce", "void");
-
-    static final Set<String> ENDING_ACTS = Stream.concat(RELEASING_ACTS.stream(), Stream.of("transfer", "recover"))
-            .collect(Collectors.toUnmodifiableSet());
-
-    /** With another index of rm_event, the database reads all steps of the batch for each contact. */
-    private static final Sql OWNERSHIP_ENDED = Sql.of(
-            "EXISTS (SELECT 1 FROM rm_event e FORCE INDEX (rm_event_span)"
-                    + " WHERE e.ref = c.ref AND e.span_level = 0 AND e.act IN (?) AND e.first_index = c.item_index AND e.leaf_index > c.since_leaf)",
-            ENDING_ACTS);
+    private static final Sql OWNERSHIP_ENDED =
+            OwnerHistoryQueries.hasEnded(Sql.of("c.ref"), Sql.of("c.item_index"), Sql.of("c.since_leaf"));
 
     private final Session session;
 
@@ -41,18 +31,18 @@ class OwnerContactRepository {
         this.session = session;
     }
 
-    static Sql about(ItemName item) {
+    private static Sql about(ItemName item) {
         return Sql.of("ref = ? AND item_index = ?", item.batch(), item.index());
     }
 
     /** Oldest first. Those of former owners are left out, even before they are erased. */
-    List<Contact> where(Sql condition) {
+    private List<Contact> where(Sql condition) {
         return Sql.of("SELECT c.* FROM owner_contact c WHERE (?) AND NOT ? ORDER BY id", condition, OWNERSHIP_ENDED)
                 .list(session, OwnerContactRepository::contact);
     }
 
     /** The same without addresses, for audiences of any size. */
-    List<OwnerMessageRepository.Target> audience(Sql condition) {
+    private List<OwnerMessageRepository.Target> audience(Sql condition) {
         return Sql.of(
                         "SELECT id, ref, item_index, recipient, medium FROM owner_contact c WHERE confirmed AND (?) AND NOT ?",
                         condition,
@@ -135,12 +125,13 @@ class OwnerContactRepository {
         }
     }
 
-    int move(String earlier, String renewed) {
+    /** Gives the number of contacts that had the earlier push address. */
+    int renewPushAddress(String earlier, String renewed) {
 
         String recipient = Secrets.sha256(renewed);
-        List<Contact> contacts = this.where(Sql.of("medium = 'PUSH' AND recipient = ?", Secrets.sha256(earlier)));
+        List<Contact> contacts = where(Sql.of("medium = 'PUSH' AND recipient = ?", Secrets.sha256(earlier)));
         for (Contact contact : contacts) {
-            if (this.where(Sql.of("? AND recipient = ?", OwnerContactRepository.about(contact.item()), recipient))
+            if (where(Sql.of("? AND recipient = ?", about(contact.item()), recipient))
                     .isEmpty()) {
                 Sql.of(
                                 "UPDATE owner_contact SET address = ?, recipient = ? WHERE id = ?",
@@ -149,34 +140,61 @@ class OwnerContactRepository {
                                 contact.id())
                         .execute(session);
             } else {
-                this.erase(List.of(contact.id()));
+                erase(List.of(contact.id()));
             }
         }
         return contacts.size();
     }
 
     List<Contact> withToken(String token) {
-        return this.where(Sql.of("token = ?", token));
+        return where(Sql.of("token = ?", token));
     }
 
-    void change(String change, List<Long> ids) {
-        Sql.of(change + " WHERE id IN (?)", ids).execute(session);
+    void confirm(List<Long> ids) {
+        Sql.of("UPDATE owner_contact SET confirmed = TRUE WHERE id IN (?)", ids).execute(session);
     }
 
-    boolean hasAny() {
+    void stopNews(List<Long> ids) {
+        Sql.of("UPDATE owner_contact SET news = FALSE WHERE id IN (?)", ids).execute(session);
+    }
+
+    void setNews(ItemName item, boolean wanted) {
+        Sql.of("UPDATE owner_contact SET news = ? WHERE ?", wanted, about(item)).execute(session);
+    }
+
+    void erase(ItemName item, Contact.Medium medium) {
+        Sql.of("DELETE FROM owner_contact WHERE ? AND medium = ?", about(item), medium.name())
+                .execute(session);
+    }
+
+    List<Contact> ofRecipients(Collection<String> recipients) {
+        return where(Sql.of("recipient IN (?)", recipients));
+    }
+
+    /** Those who want news, of one product and in one language if these are given. */
+    List<OwnerMessageRepository.Target> newsAudience(Optional<String> productId, Optional<Language> language) {
+        return audience(Sql.of("news")
+                .andIf(productId.isPresent(), "ref IN (?)", CertificationQueries.batchesOf(productId.orElse("")))
+                .andIf(
+                        language.isPresent(),
+                        "language = ?",
+                        language.map(Language::stored).orElse("")));
+    }
+
+    boolean isEmpty() {
         return Sql.of("SELECT EXISTS (SELECT 1 FROM owner_contact)").number(session) == 0;
     }
 
     List<OwnerMessageRepository.Target> everyone() {
-        return this.audience(Sql.of("TRUE"));
+        return audience(Sql.of("TRUE"));
     }
 
-    List<OwnerMessageRepository.Target> audienceOfItem(String item) {
-        return this.audience(OwnerContactRepository.about(ItemName.parse(item)));
+    List<OwnerMessageRepository.Target> audienceOfItem(ItemName item) {
+        return audience(about(item));
     }
 
-    List<OwnerMessageRepository.Target> audienceOfBatches(Map<String, BitSet> items) {
-        return this.audience(Sql.of("ref IN (?)", items.keySet()));
+    List<OwnerMessageRepository.Target> audienceOfBatches(Set<String> refs) {
+        return audience(Sql.of("ref IN (?)", refs));
     }
 
     long countSubscribers() {
@@ -184,14 +202,11 @@ class OwnerContactRepository {
                 .number(session);
     }
 
-    void deleteRecipients(List<DueMessage> gone) {
-        Sql.of(
-                        "DELETE FROM owner_contact WHERE recipient IN (?)",
-                        gone.stream().map(message -> message.to().recipient()).toList())
-                .execute(session);
+    void eraseRecipients(List<String> recipients) {
+        Sql.of("DELETE FROM owner_contact WHERE recipient IN (?)", recipients).execute(session);
     }
 
     List<Contact> ofItem(ItemName name) {
-        return this.where(OwnerContactRepository.about(name));
+        return where(about(name));
     }
 }

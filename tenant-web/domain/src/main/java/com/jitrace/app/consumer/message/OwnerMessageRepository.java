@@ -80,7 +80,7 @@ record OwnerMessageRepository(OwnerContactRepository ownerContactRepository, Ses
                         "SELECT recipient FROM owner_contact WHERE id IN (?)",
                         rows.stream().map(Row::contact).toList())
                 .texts(session);
-        Map<Long, Contact> contacts = ownerContactRepository.where(Sql.of("recipient IN (?)", recipients)).stream()
+        Map<Long, Contact> contacts = ownerContactRepository.ofRecipients(recipients).stream()
                 .collect(Collectors.toMap(Contact::id, contact -> contact));
         rows.addAll(due(Sql.of("AND contact_id IN (?)", contacts.keySet())));
         change(rows.stream().map(Row::id).toList(), Sql.of("due_at = ?", WorkKind.OWNER_MESSAGES.leaseEnd(now)));

@@ -9,6 +9,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.recall.RecallCoverage;
 import com.jitrace.app.supply.recall.RecallQueries;
 import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.readmodel.OwnerHistoryQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,7 +27,7 @@ class OwnerNotifications implements Subscriber {
     private static final String DISPUTE = ENTRY + "dispute";
     private static final Set<String> TYPES = Stream.concat(
                     Stream.of(RECALL, NEW_KEY, DISPUTE, TakerReady.TYPE, ServiceRecorded.TYPE, OwnersRecordsLost.TYPE),
-                    OwnerContactRepository.ENDING_ACTS.stream().map(ENTRY::concat))
+                    OwnerHistoryQueries.ENDING_ACTS.stream().map(ENTRY::concat))
             .collect(Collectors.toUnmodifiableSet());
 
     private final Databases databases;
@@ -62,7 +63,7 @@ class OwnerNotifications implements Subscriber {
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
         return databases.inTransaction(brand, () -> {
-            if (ownerContactRepository.hasAny()) {
+            if (ownerContactRepository.isEmpty()) {
                 return Result.DONE;
             }
             // the read model may be in the middle of a rebuild
@@ -102,14 +103,14 @@ class OwnerNotifications implements Subscriber {
     }
 
     private void tell(Topic.Kind kind, String topic, String item) {
-        sending.add(new Topic(kind, topic), ownerContactRepository.audienceOfItem(item));
+        sending.add(new Topic(kind, topic), ownerContactRepository.audienceOfItem(ItemName.parse(item)));
     }
 
     private void tellOfRecalls(long blockTime) {
         for (RecallCoverage recall : recallQueries.coverages(readModelQueries, flag -> flag.blockTime() == blockTime)) {
             sending.add(
                     Topic.of(recall),
-                    ownerContactRepository.audienceOfBatches(recall.items()).stream()
+                    ownerContactRepository.audienceOfBatches(recall.items().keySet()).stream()
                             .filter(target -> recall.covers(target.item()))
                             .toList());
         }

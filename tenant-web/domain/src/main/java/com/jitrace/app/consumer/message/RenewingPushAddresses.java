@@ -50,7 +50,8 @@ public class RenewingPushAddresses {
         return OwnerAnswer.of(batches.stream()
                 .flatMap(ref -> batchOwnerRepository.owner(ref).stream())
                 .distinct()
-                .mapToInt(brand -> databases.inTransaction(brand, () -> ownerContactRepository.move(earlier, renewed)))
+                .mapToInt(brand ->
+                        databases.inTransaction(brand, () -> ownerContactRepository.renewPushAddress(earlier, renewed)))
                 .sum());
     }
 }

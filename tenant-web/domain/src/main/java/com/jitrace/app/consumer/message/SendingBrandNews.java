@@ -30,7 +30,6 @@ public class SendingBrandNews {
     private final SendingOwnerMessages sending;
     private final BrandNewsRepository brandNewsRepository;
     private final OwnerContactRepository ownerContactRepository;
-    private final OwnerMessageQueries ownerMessageQueries;
     private final SuspensionQueries suspensionQueries;
 
     @Inject
@@ -39,13 +38,11 @@ public class SendingBrandNews {
             SendingOwnerMessages sending,
             BrandNewsRepository brandNewsRepository,
             OwnerContactRepository ownerContactRepository,
-            OwnerMessageQueries ownerMessageQueries,
             SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
         this.sending = sending;
         this.brandNewsRepository = brandNewsRepository;
         this.ownerContactRepository = ownerContactRepository;
-        this.ownerMessageQueries = ownerMessageQueries;
         this.suspensionQueries = suspensionQueries;
     }
 
@@ -83,7 +80,7 @@ public class SendingBrandNews {
             return Optional.of(CareRefusal.NEWS_TOO_OFTEN);
         }
         List<OwnerMessageRepository.Target> audience =
-                ownerMessageQueries.newsAudience(draft.product(), product, language);
+                ownerContactRepository.newsAudience(draft.product().map(typed -> product), draft.language());
         if (audience.isEmpty()) {
             return Optional.of(CareRefusal.NO_AUDIENCE);
         }

@@ -108,7 +108,8 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
     private void eraseGone(List<DueMessage> gone) {
         if (!gone.isEmpty()) {
             rows().end(gone, OwnerMessageRepository.State.FAILED);
-            ownerContactRepository.deleteRecipients(gone);
+            ownerContactRepository.eraseRecipients(
+                    gone.stream().map(message -> message.to().recipient()).toList());
         }
     }
 

@@ -8,7 +8,6 @@ import com.jitrace.app.consumer.push.PushAddress;
 import com.jitrace.app.consumer.push.PushSender;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.mail.Recipient;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Lets an owner say where messages about an item go. The owner's key signs each request (docs/protect/owner-messages.md). */
 @ApplicationScoped
@@ -28,7 +26,6 @@ public class SubscribingOwners {
     private final UnitOfWork unitOfWork;
     private final PushSender push;
     private final OwnerMail mail;
-    private final Session session;
     private final OwnerContactRepository ownerContactRepository;
     private final OwnerInboxRepository ownerInboxRepository;
 
@@ -37,13 +34,11 @@ public class SubscribingOwners {
             UnitOfWork unitOfWork,
             PushSender push,
             OwnerMail mail,
-            Session session,
             OwnerContactRepository ownerContactRepository,
             OwnerInboxRepository ownerInboxRepository) {
         this.unitOfWork = unitOfWork;
         this.push = push;
         this.mail = mail;
-        this.session = session;
         this.ownerContactRepository = ownerContactRepository;
         this.ownerInboxRepository = ownerInboxRepository;
     }
@@ -95,10 +90,8 @@ public class SubscribingOwners {
                 "news",
                 request,
                 Set.of("yes", "no"),
-                Sql.of(
-                        "UPDATE owner_contact SET news = ? WHERE ?",
-                        request.subject().equals("yes"),
-                        OwnerContactRepository.about(item.name())));
+                () -> ownerContactRepository.setNews(
+                        item.name(), request.subject().equals("yes")));
     }
 
     /** @param request its subject is push, for all phones, or mail */
@@ -108,20 +101,18 @@ public class SubscribingOwners {
                 "unsubscribe",
                 request,
                 Set.of("push", "mail"),
-                Sql.of(
-                        "DELETE FROM owner_contact WHERE ? AND medium = ?",
-                        OwnerContactRepository.about(item.name()),
-                        request.subject().toUpperCase(Locale.ROOT)));
+                () -> ownerContactRepository.erase(
+                        item.name(), Contact.Medium.valueOf(request.subject().toUpperCase(Locale.ROOT))));
     }
 
     private OwnerAnswer<MessageChoices> change(
-            OwnableItem item, String act, OwnerRequest request, Set<String> subjects, Sql change) {
+            OwnableItem item, String act, OwnerRequest request, Set<String> subjects, Runnable change) {
         if (!subjects.contains(request.subject())) {
             return OwnerRefusal.WORDS.answer();
         }
         return item.askedBy(act, request, OwnerRequest.VALID_MAX).then(owner -> {
             unitOfWork.inDatabaseOf(item.issued().brand(), () -> {
-                change.execute(session);
+                change.run();
                 return true;
             });
             return choices(item);

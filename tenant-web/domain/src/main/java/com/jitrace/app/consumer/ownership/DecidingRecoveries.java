@@ -6,7 +6,6 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Sponsors;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.chain.entry.RecoveryNotice;
@@ -15,8 +14,8 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** The brand's side of a recovery: it announces the new key on the chain, or declines. Two operators stand in for a brand that has left. */
 @ApplicationScoped
@@ -32,7 +31,6 @@ public class DecidingRecoveries {
     private final Sponsors sponsors;
     private final OwnableItems items;
     private final OwnerRelay relay;
-    private final Session session;
     private final OwnerRecoveryRepository ownerRecoveryRepository;
     private final OwnershipQueries ownershipQueries;
 
@@ -43,7 +41,6 @@ public class DecidingRecoveries {
             Sponsors sponsors,
             OwnableItems items,
             OwnerRelay relay,
-            Session session,
             OwnerRecoveryRepository ownerRecoveryRepository,
             OwnershipQueries ownershipQueries) {
         this.unitOfWork = unitOfWork;
@@ -51,38 +48,37 @@ public class DecidingRecoveries {
         this.sponsors = sponsors;
         this.items = items;
         this.relay = relay;
-        this.session = session;
         this.ownerRecoveryRepository = ownerRecoveryRepository;
         this.ownershipQueries = ownershipQueries;
     }
 
     /** The oldest cases that wait for a decision, then the newest others. */
     public List<CaseFile> all() {
-        return Stream.of(
-                        Sql.of("decision = 'ASKED' ORDER BY asked_at LIMIT ?", ROWS_MAX),
-                        Sql.of("decision <> 'ASKED' ORDER BY asked_at DESC LIMIT ?", ROWS_MAX))
-                .flatMap(this::files)
+        return Stream.concat(
+                        files(() -> ownerRecoveryRepository.oldestUndecided(ROWS_MAX)),
+                        files(() -> ownerRecoveryRepository.newestDecided(ROWS_MAX)))
                 .toList();
     }
 
     public long waiting() {
         if (unitOfWork.user().has(Role.OPERATOR)) {
-            return files(Sql.of("decision = 'ASKED' LIMIT ?", ROWS_MAX)).count();
+            return files(() -> ownerRecoveryRepository.oldestUndecided(ROWS_MAX))
+                    .count();
         }
         return unitOfWork.inTransaction(() -> ownerRecoveryRepository.countOpen());
     }
 
-    private Stream<CaseFile> files(Sql condition) {
+    private Stream<CaseFile> files(Supplier<List<RecoveryCase>> cases) {
         SignedIn who = unitOfWork.user();
         return who.has(Role.OPERATOR)
                 ? left.withCases().stream()
-                        .flatMap(brand -> files(brand, condition))
+                        .flatMap(brand -> files(brand, cases))
                         .filter(file -> left.made(file.item()))
-                : files(who.organisation(), condition);
+                : files(who.organisation(), cases);
     }
 
-    private Stream<CaseFile> files(OrganisationId brand, Sql condition) {
-        return unitOfWork.inDatabaseOf(brand, () -> ownerRecoveryRepository.where(condition)).stream()
+    private Stream<CaseFile> files(OrganisationId brand, Supplier<List<RecoveryCase>> cases) {
+        return unitOfWork.inDatabaseOf(brand, cases).stream()
                 .flatMap(one -> items.find(one.code()).stream()
                         .map(item ->
                                 new CaseFile(one, item, relay.read(item, () -> one.stage(ownershipQueries, item)))));
@@ -91,8 +87,9 @@ public class DecidingRecoveries {
     public OwnerAnswer<RecoveryCase.Stage> decide(String id, boolean announce) {
         SignedIn who = unitOfWork.user();
         Caller.requireRecentFactor();
-        Sql undecided = Sql.of("id = ? AND decision = 'ASKED'", Sql.ascii(id));
-        Optional<CaseFile> file = files(undecided).findFirst();
+        Optional<CaseFile> file = files(
+                        () -> ownerRecoveryRepository.findUndecided(id).stream().toList())
+                .findFirst();
         if (file.isEmpty()) {
             return OwnerRefusal.NOTHING_TO_DO.answer();
         }
@@ -106,38 +103,26 @@ public class DecidingRecoveries {
                         .isPresent()) {
             return OwnerRefusal.RECOVERY_RUNNING.answer();
         }
-        if (announce && who.has(Role.OPERATOR) && !isSecond(who, item, undecided)) {
+        if (announce && who.has(Role.OPERATOR) && !isSecond(who, item, id)) {
             return OwnerRefusal.SECOND_OPERATOR.answer();
         }
         RecoveryCase.Stage decision = announce ? RecoveryCase.Stage.ANNOUNCED : RecoveryCase.Stage.DECLINED;
         RecoveryNotice notice =
                 new RecoveryNotice(item.name(), file.get().request().key(), Optional.empty());
         return relay.alone(item, () -> {
-            if (ownerRecoveryRepository.where(undecided).isEmpty()) {
+            if (ownerRecoveryRepository.findUndecided(id).isEmpty()) {
                 return OwnerRefusal.NOTHING_TO_DO.answer();
             }
             long outboxId = announce ? relay.announce(item, who, notice) : 0;
-            Sql.of(
-                            "UPDATE owner_recovery SET decision = ?, outbox_id = ?, words = '' WHERE ?",
-                            decision.name(),
-                            outboxId,
-                            undecided)
-                    .execute(session);
+            ownerRecoveryRepository.decide(id, decision, outboxId);
             return OwnerAnswer.of(decision);
         });
     }
 
     /** Notes the first operator's yes; true for that of another person. */
-    private boolean isSecond(SignedIn operator, OwnableItem item, Sql undecided) {
-        List<String> first = relay.alone(item, () -> {
-            Sql.of(
-                            "UPDATE owner_recovery SET first_operator = ? WHERE first_operator = '' AND ?",
-                            operator.accountId(),
-                            undecided)
-                    .execute(session);
-            return Sql.of("SELECT first_operator FROM owner_recovery WHERE ?", undecided)
-                    .texts(session);
-        });
+    private boolean isSecond(SignedIn operator, OwnableItem item, String caseId) {
+        List<String> first =
+                relay.alone(item, () -> ownerRecoveryRepository.noteFirstOperator(caseId, operator.accountId()));
         return first.stream()
                 .anyMatch(id -> !id.equals(operator.accountId())
                         && !sponsors.anotherMustDecide(operator, id, Set.of(Role.OPERATOR)));

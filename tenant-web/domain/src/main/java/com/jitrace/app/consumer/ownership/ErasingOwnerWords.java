@@ -6,7 +6,6 @@ import com.jitrace.app.sync.readmodel.Owner;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import org.hibernate.Session;
 
 /** Erases what owners typed about an item: city and day of the purchase, and the words of proof links. The region stays on the chain. */
 @ApplicationScoped
@@ -16,19 +15,13 @@ public class ErasingOwnerWords {
 
     private final OwnerRelay relay;
 
-    private final Session session;
     private final OwnerLinkRepository ownerLinkRepository;
     private final OpeningRepository openingRepository;
 
     @Inject
-    ErasingOwnerWords(
-            OwnerRelay relay,
-            Session session,
-            OwnerLinkRepository ownerLinkRepository,
-            OpeningRepository openingRepository) {
+    ErasingOwnerWords(OwnerRelay relay, OwnerLinkRepository ownerLinkRepository, OpeningRepository openingRepository) {
         this.relay = relay;
 
-        this.session = session;
         this.ownerLinkRepository = ownerLinkRepository;
         this.openingRepository = openingRepository;
     }
@@ -50,7 +43,7 @@ public class ErasingOwnerWords {
         List<ItemEvent> purchases = Owner.purchases(item.verdict().events()).stream()
                 .filter(event -> event.leafIndex() < beforeLeaf)
                 .toList();
-        purchases.forEach(event -> openingRepository.find(event.opening()).ifPresent(session::remove));
+        purchases.forEach(event -> openingRepository.erase(event.opening()));
         return OwnerAnswer.of(purchases.size());
     }
 }

@@ -7,7 +7,7 @@ import jakarta.inject.Inject;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code owner_link} in the open database. */
+/** Owners' proof links. A link that has ended has no words. */
 @Dependent
 class OwnerLinkRepository {
     record LinkRow(ItemName item, String since, OwnerRequest request, String digits, long answeredAt) {}
@@ -41,26 +41,37 @@ class OwnerLinkRepository {
                 .findFirst();
     }
 
-    void deleteExpired(String ownableItemId, long now) {
-        Sql.of("DELETE FROM owner_link WHERE item = ? AND not_after < ?", ownableItemId, now)
+    void deleteExpired(String item, long now) {
+        Sql.of("DELETE FROM owner_link WHERE item = ? AND not_after < ?", item, now)
                 .execute(session);
     }
 
-    long countOfOwner(String ownableItemId, String entry) {
-        return Sql.of("SELECT COUNT(*) FROM owner_link WHERE item = ? AND since_entry = ?", ownableItemId, entry)
+    long countOfOwner(String item, String sinceEntry) {
+        return Sql.of("SELECT COUNT(*) FROM owner_link WHERE item = ? AND since_entry = ?", item, sinceEntry)
                 .number(session);
     }
 
-    void insert(String number, String ownableItemId, String entry, OwnerRequest request) {
+    void insert(String number, String item, String sinceEntry, OwnerRequest request) {
         Sql.of(
                         "INSERT INTO owner_link (id, item, since_entry, words, not_after, sig) VALUES (?, ?, ?, ?, ?, ?)"
                                 + " ON DUPLICATE KEY UPDATE id = id",
                         number,
-                        ownableItemId,
-                        entry,
+                        item,
+                        sinceEntry,
                         request.subject(),
                         request.notAfter(),
                         request.sig())
+                .execute(session);
+    }
+
+    void end(String item, String number) {
+        Sql.of("UPDATE owner_link SET words = '' WHERE item = ? AND id = ?", item, Sql.ascii(number))
+                .execute(session);
+    }
+
+    /** All links of the item show the answer. */
+    void storeAnswer(String item, String digits, long now) {
+        Sql.of("UPDATE owner_link SET digits = ?, answered_at = ? WHERE item = ?", digits, now, item)
                 .execute(session);
     }
 }

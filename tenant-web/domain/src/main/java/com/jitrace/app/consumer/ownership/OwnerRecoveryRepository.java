@@ -26,7 +26,7 @@ class OwnerRecoveryRepository {
                 .map(one -> one.stage(ownershipQueries, item));
     }
 
-    List<RecoveryCase> where(Sql condition) {
+    private List<RecoveryCase> where(Sql condition) {
         return Sql.of(
                         "SELECT id, code, new_key, words, asked_at, decision, outbox_id FROM owner_recovery WHERE ?",
                         condition)
@@ -70,5 +70,37 @@ class OwnerRecoveryRepository {
                         ownableItemId,
                         Sql.ascii(key))
                 .execute(session);
+    }
+
+    List<RecoveryCase> oldestUndecided(int rowsMax) {
+        return where(Sql.of("decision = 'ASKED' ORDER BY asked_at LIMIT ?", rowsMax));
+    }
+
+    List<RecoveryCase> newestDecided(int rowsMax) {
+        return where(Sql.of("decision <> 'ASKED' ORDER BY asked_at DESC LIMIT ?", rowsMax));
+    }
+
+    Optional<RecoveryCase> findUndecided(String id) {
+        return where(undecided(id)).stream().findFirst();
+    }
+
+    void decide(String id, RecoveryCase.Stage decision, long outboxId) {
+        Sql.of(
+                        "UPDATE owner_recovery SET decision = ?, outbox_id = ?, words = '' WHERE ?",
+                        decision.name(),
+                        outboxId,
+                        undecided(id))
+                .execute(session);
+    }
+
+    List<String> noteFirstOperator(String id, String account) {
+        Sql.of("UPDATE owner_recovery SET first_operator = ? WHERE first_operator = '' AND ?", account, undecided(id))
+                .execute(session);
+        return Sql.of("SELECT first_operator FROM owner_recovery WHERE ?", undecided(id))
+                .texts(session);
+    }
+
+    private static Sql undecided(String id) {
+        return Sql.of("id = ? AND decision = 'ASKED'", Sql.ascii(id));
     }
 }

@@ -1,7 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.chain.merkle.Hash;
@@ -10,7 +9,6 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Proof links: an owner shows a stranger that the item is theirs, without giving away its code. */
 @ApplicationScoped
@@ -44,7 +42,6 @@ public class ShowingOwnership {
     private final OwnableItems items;
     private final BatchOwnerRepository batchOwnerRepository;
     private final Databases databases;
-    private final Session session;
     private final OwnerLinkRepository ownerLinkRepository;
 
     @Inject
@@ -53,13 +50,11 @@ public class ShowingOwnership {
             OwnableItems items,
             BatchOwnerRepository batchOwnerRepository,
             Databases databases,
-            Session session,
             OwnerLinkRepository ownerLinkRepository) {
         this.relay = relay;
         this.items = items;
         this.batchOwnerRepository = batchOwnerRepository;
         this.databases = databases;
-        this.session = session;
         this.ownerLinkRepository = ownerLinkRepository;
     }
 
@@ -89,14 +84,7 @@ public class ShowingOwnership {
 
     /** @param request its subject is the link's number */
     public OwnerAnswer<Owner> end(OwnableItem item, OwnerRequest request) {
-        return change(
-                item,
-                "end",
-                request,
-                Sql.of(
-                        "UPDATE owner_link SET words = '' WHERE item = ? AND id = ?",
-                        item.id(),
-                        Sql.ascii(request.subject())));
+        return change(item, "end", request, () -> ownerLinkRepository.end(item.id(), request.subject()));
     }
 
     /** @param request its subject are the four digits that a reader asked for */
@@ -106,18 +94,14 @@ public class ShowingOwnership {
                         item,
                         "answer",
                         request,
-                        Sql.of(
-                                "UPDATE owner_link SET digits = ?, answered_at = ? WHERE item = ?",
-                                request.subject(),
-                                item.now(),
-                                item.id()))
+                        () -> ownerLinkRepository.storeAnswer(item.id(), request.subject(), item.now()))
                 : OwnerRefusal.WORDS.answer();
     }
 
-    private OwnerAnswer<Owner> change(OwnableItem item, String act, OwnerRequest request, Sql change) {
+    private OwnerAnswer<Owner> change(OwnableItem item, String act, OwnerRequest request, Runnable change) {
         return item.askedBy(act, request, OwnerRequest.VALID_MAX)
                 .then(owner -> relay.alone(item, () -> {
-                    change.execute(session);
+                    change.run();
                     return OwnerAnswer.of(owner);
                 }));
     }

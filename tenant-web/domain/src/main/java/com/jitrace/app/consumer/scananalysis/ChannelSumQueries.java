@@ -42,7 +42,7 @@ public final class ChannelSumQueries {
     public Map<String, Sum> byName(ChannelSumKind kind) {
         long firstBlock = Math.ceilDiv(firstDay, ChannelSumChanges.BLOCK_DAYS) * ChannelSumChanges.BLOCK_DAYS;
         return sums(Sql.of(
-                "SELECT name, SUM(amount), SUM(named) FROM channel_sum WHERE kind = ?"
+                "SELECT name, SUM(amount) AS all_count, SUM(named) AS named_count FROM channel_sum WHERE kind = ?"
                         + " AND ((days = 1 AND first_day >= ? AND first_day < ?) OR (days = ? AND first_day >= ?))"
                         + " GROUP BY name HAVING SUM(amount) > 0",
                 kind.name(),
@@ -54,7 +54,9 @@ public final class ChannelSumQueries {
 
     /** The items outside their territory, by the day since 1970. */
     public Map<String, Sum> itemsByDay() {
-        return sums(Sql.of("SELECT first_day, amount, named FROM channel_sum WHERE ?", ofDays(ChannelSumKind.DAY)));
+        return sums(Sql.of(
+                "SELECT first_day AS name, amount AS all_count, named AS named_count FROM channel_sum WHERE ?",
+                ofDays(ChannelSumKind.DAY)));
     }
 
     public List<DayChecks> checksByDay() {
@@ -70,7 +72,12 @@ public final class ChannelSumQueries {
     }
 
     private Map<String, Sum> sums(Sql query) {
-        return query.list(session, row -> Map.entry(row.getString(1), new Sum(row.getLong(2), row.getLong(3)))).stream()
+        return query
+                .list(
+                        session,
+                        row -> Map.entry(
+                                row.getString("name"), new Sum(row.getLong("all_count"), row.getLong("named_count"))))
+                .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 

@@ -1,8 +1,5 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
-
 /**
  * How many items of one partner's lot, or of several of its lots, were checked with a place before their sale, and how many of them outside the partner's territory. One item
  * outside says nothing, because goods go by post and people pick wrong cities; a share of a lot does.
@@ -12,15 +9,6 @@ import java.sql.SQLException;
  */
 public record LotSightings(
         int named, int namedOutside, int namedAbroad, int guessed, int guessedOutside, int guessedAbroad) {
-    /** The columns of this record over rows of {@code item_sighting} that are grouped by holder and lot. */
-    public static final String COLUMNS = """
-            COUNT(DISTINCT ref, IF(NOT guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)) AS named,
-            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE', item_index, NULL)) AS named_outside,
-            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE' AND abroad, item_index, NULL)) AS named_abroad,
-            COUNT(DISTINCT ref, IF(guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)) AS guessed_count,
-            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE', item_index, NULL)) AS guessed_outside,
-            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE' AND abroad, item_index, NULL)) AS guessed_abroad""";
-
     /** Honest goods often reach the next province and seldom another country, so a share at home must be surer. In standard deviations. */
     private static final double MARGIN_AT_HOME = 3;
 
@@ -38,16 +26,6 @@ public record LotSightings(
     private static final double MARGIN_GUESSED_ABROAD = 3;
 
     private static final int GUESSED_ABROAD_ITEMS_FACTOR = 2;
-
-    public static LotSightings read(ResultSet row) throws SQLException {
-        return new LotSightings(
-                row.getInt("named"),
-                row.getInt("named_outside"),
-                row.getInt("named_abroad"),
-                row.getInt("guessed_count"),
-                row.getInt("guessed_outside"),
-                row.getInt("guessed_abroad"));
-    }
 
     /** Whether the places that consumers named show a diversion to other countries. Within a country, a {@link DestinationShare} shows it. */
     public boolean isDiverted(Thresholds thresholds) {

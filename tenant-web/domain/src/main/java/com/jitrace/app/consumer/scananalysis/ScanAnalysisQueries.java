@@ -7,7 +7,7 @@ import java.time.YearMonth;
 import java.util.List;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Counts a month's checks and checked items. */
 @Dependent
 public class ScanAnalysisQueries {
 
@@ -42,12 +42,16 @@ public class ScanAnalysisQueries {
         long last = month.atEndOfMonth().toEpochDay();
         Sql checks = Sql.of("IF(epoch_day BETWEEN ? AND ?, checks - in_other_month, in_other_month)", first, last);
         return Sql.of(
-                        "SELECT " + name + ", SUM(?), COUNT(DISTINCT ref, item_index) FROM " + table
-                                + " WHERE epoch_day BETWEEN ? AND ? AND ? > 0 GROUP BY 1",
+                        "SELECT " + name
+                                + " AS name, SUM(?) AS month_checks, COUNT(DISTINCT ref, item_index) AS items FROM "
+                                + table + " WHERE epoch_day BETWEEN ? AND ? AND ? > 0 GROUP BY 1",
                         checks,
                         first - 1,
                         last + 1,
                         checks)
-                .list(session, row -> new MonthChecks(row.getString(1), row.getLong(2), row.getLong(3)));
+                .list(
+                        session,
+                        row -> new MonthChecks(
+                                row.getString("name"), row.getLong("month_checks"), row.getLong("items")));
     }
 }

@@ -32,6 +32,13 @@ public record SightingRepository(
 
     static final String LOT = "product_id, lot, IF(lot = '', ref, '')";
 
+    private static final String SHARES = """
+            COUNT(DISTINCT ref, IF(NOT guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)) AS named,
+            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE', item_index, NULL)) AS named_outside,
+            COUNT(DISTINCT ref, IF(NOT guessed AND concern = 'OUTSIDE' AND abroad, item_index, NULL)) AS named_abroad,
+            COUNT(DISTINCT ref, IF(guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)) AS guessed_count,
+            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE', item_index, NULL)) AS guessed_outside,
+            COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE' AND abroad, item_index, NULL)) AS guessed_abroad""";
     private static final String ITEMS = "COUNT(DISTINCT ref, item_index) AS checked";
 
     /**
@@ -64,12 +71,43 @@ public record SightingRepository(
                 items);
     }
 
-    public SightingRepository and(String more, Object... values) {
+    SightingRepository and(String more, Object... values) {
         return new SightingRepository(channelSumRepositoryFactory, session, condition.andIf(true, more, values));
     }
 
     public SightingRepository with(Concern... concerns) {
         return and("concern IN (?)", Stream.of(concerns).map(Concern::name).toList());
+    }
+
+    public SightingRepository abroad() {
+        return and("abroad");
+    }
+
+    /** Those whose place was guessed from the network. */
+    public SightingRepository guessed() {
+        return and("guessed");
+    }
+
+    /** Those whose place the consumer named. */
+    public SightingRepository named() {
+        return and("NOT guessed");
+    }
+
+    public SightingRepository namedOrAbroad() {
+        return and("NOT guessed OR abroad");
+    }
+
+    /** @param areas as {@link #places} gives them */
+    public SightingRepository inAreas(List<String> areas) {
+        return and(AREA + " IN (?)", areas);
+    }
+
+    public SightingRepository withoutDestinations(List<String> destinations) {
+        return and("NOT (?)", DestinationQueries.in(destinations));
+    }
+
+    public SightingRepository withoutLot(PartnerLot lot) {
+        return and("NOT (?)", lot.condition());
     }
 
     public Sum sum() {
@@ -102,17 +140,17 @@ public record SightingRepository(
     /** Like {@link #shares}, but each source has at most one item outside the territory. */
     public LotSightings sharesByVoices() {
         LotSightings items = shares();
-        SightingRepository named = with(Concern.OUTSIDE).and("NOT guessed");
-        SightingRepository guessed = with(Concern.OUTSIDE).and("guessed");
+        SightingRepository named = with(Concern.OUTSIDE).named();
+        SightingRepository guessed = with(Concern.OUTSIDE).guessed();
         int namedOutside = named.voices();
         int guessedOutside = guessed.voices();
         return new LotSightings(
                 items.named() - items.namedOutside() + namedOutside,
                 namedOutside,
-                named.and("abroad").voices(),
+                named.abroad().voices(),
                 items.guessed() - items.guessedOutside() + guessedOutside,
                 guessedOutside,
-                guessed.and("abroad").voices());
+                guessed.abroad().voices());
     }
 
     /** Like {@link #shareIn}, but each source has at most one item there. */
@@ -132,8 +170,16 @@ public record SightingRepository(
     }
 
     public LotSightings shares() {
-        return Sql.of("SELECT " + LotSightings.COLUMNS + " FROM item_sighting WHERE ?", condition)
-                .list(session, LotSightings::read)
+        return Sql.of("SELECT " + SHARES + " FROM item_sighting WHERE ?", condition)
+                .list(
+                        session,
+                        row -> new LotSightings(
+                                row.getInt("named"),
+                                row.getInt("named_outside"),
+                                row.getInt("named_abroad"),
+                                row.getInt("guessed_count"),
+                                row.getInt("guessed_outside"),
+                                row.getInt("guessed_abroad")))
                 .getFirst();
     }
 
@@ -155,7 +201,9 @@ public record SightingRepository(
                                 + " > ? ORDER BY " + ITEMS + " DESC, 1 LIMIT 1",
                         condition,
                         itemsMin)
-                .first(session, row -> row.getString(1));
+                .texts(session)
+                .stream()
+                .findFirst();
     }
 
     /** Cities where they are known, else regions and countries; the most frequent first. */

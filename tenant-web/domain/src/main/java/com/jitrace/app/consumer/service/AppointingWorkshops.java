@@ -8,6 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Lets a brand choose the partners that may write service books. */
 @ApplicationScoped
@@ -17,18 +18,13 @@ public class AppointingWorkshops {
     public record WorkshopChoice(String party, String name, boolean appointed, boolean authorised) {}
 
     private final UnitOfWork unitOfWork;
-    private final WorkshopQueries workshopQueries;
     private final WorkshopRepository workshopRepository;
     private final PartnershipRepository partnershipRepository;
 
     @Inject
     AppointingWorkshops(
-            UnitOfWork unitOfWork,
-            WorkshopQueries workshopQueries,
-            WorkshopRepository workshopRepository,
-            PartnershipRepository partnershipRepository) {
+            UnitOfWork unitOfWork, WorkshopRepository workshopRepository, PartnershipRepository partnershipRepository) {
         this.unitOfWork = unitOfWork;
-        this.workshopQueries = workshopQueries;
         this.workshopRepository = workshopRepository;
         this.partnershipRepository = partnershipRepository;
     }
@@ -39,18 +35,18 @@ public class AppointingWorkshops {
     }
 
     public Optional<CareRefusal> appoint(String party) {
-        return change(party, "REPLACE INTO workshop (party_id) VALUES (?)");
+        return change(party, workshopRepository::appoint);
     }
 
     /** What the workshop has written stays. */
     public Optional<CareRefusal> dismiss(String party) {
-        return change(party, "DELETE FROM workshop WHERE party_id = ?");
+        return change(party, workshopRepository::dismiss);
     }
 
-    private Optional<CareRefusal> change(String party, String statement) {
+    private Optional<CareRefusal> change(String party, Consumer<String> change) {
         return unitOfWork.inTransaction(() -> {
             List<String> known = partnershipRepository.matchingIds(party);
-            known.forEach(id -> workshopQueries.change(statement, id));
+            known.forEach(change);
             return known.isEmpty() ? Optional.of(CareRefusal.PARTNER) : Optional.empty();
         });
     }

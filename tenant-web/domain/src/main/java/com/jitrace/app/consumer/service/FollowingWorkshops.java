@@ -11,12 +11,10 @@ import com.jitrace.app.organisation.partner.WorkshopAdmitted;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.SubmissionRefused;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Appoints a workshop with its admission and dismisses it with its partnership's end. Takes back the entry of a repair that the chain has refused. */
 @ApplicationScoped
@@ -25,21 +23,21 @@ class FollowingWorkshops implements Subscriber {
     private final Databases databases;
     private final Organisations organisations;
     private final Notifying notifying;
-    private final Session session;
     private final ServiceEntryRepository serviceEntryRepository;
+    private final WorkshopRepository workshopRepository;
 
     @Inject
     FollowingWorkshops(
             Databases databases,
             Organisations organisations,
             Notifying notifying,
-            Session session,
-            ServiceEntryRepository serviceEntryRepository) {
+            ServiceEntryRepository serviceEntryRepository,
+            WorkshopRepository workshopRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.notifying = notifying;
-        this.session = session;
         this.serviceEntryRepository = serviceEntryRepository;
+        this.workshopRepository = workshopRepository;
     }
 
     @Override
@@ -58,14 +56,13 @@ class FollowingWorkshops implements Subscriber {
             case WorkshopAdmitted.TYPE ->
                 change(
                         brand,
-                        Sql.of(
-                                "REPLACE INTO workshop (party_id) VALUES (?)",
+                        () -> workshopRepository.appoint(
                                 event.as(WorkshopAdmitted.class).party()));
             case SubmissionRefused.TYPE -> takeBack(brand, event);
             default -> {
                 PartnershipChanged changed = event.as(PartnershipChanged.class);
                 if (changed.state() == PartnershipState.ENDED) {
-                    change(brand, Sql.of("DELETE FROM workshop WHERE party_id = ?", changed.party()));
+                    change(brand, () -> workshopRepository.dismiss(changed.party()));
                 }
             }
         }
@@ -91,13 +88,13 @@ class FollowingWorkshops implements Subscriber {
                                     event.happenedAt(),
                                     event.data()),
                             new NewNotification("repair.refused", numbers, "/console/service.xhtml")));
-            change(brand, Sql.of("DELETE FROM service_entry WHERE submission = ?", submission));
+            change(brand, () -> serviceEntryRepository.deleteOfSubmission(submission));
         }
     }
 
-    private void change(OrganisationId brand, Sql statement) {
+    private void change(OrganisationId brand, Runnable change) {
         databases.inTransaction(brand, () -> {
-            statement.execute(session);
+            change.run();
             return true;
         });
     }

@@ -8,7 +8,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code service_entry} in the open database. */
+/** The entries of items' service books. */
 @Dependent
 class ServiceEntryRepository {
     record RefusedRepair(String partyId, String words) {}
@@ -42,23 +42,24 @@ class ServiceEntryRepository {
                 .list(session, RefusedRepair.class);
     }
 
-    List<Boolean> lockAndCompare(ServiceEntry entry, String ownableItemId) {
+    /** Locks the book, and says for each of its entries whether it equals this one. */
+    List<Boolean> lockAndCompare(ServiceEntry entry, String item) {
         return Sql.of(
-                        "SELECT party_id = ? AND kind = ? AND epoch_day = ? AND words = ? FROM service_entry WHERE item = ? FOR UPDATE",
+                        "SELECT party_id = ? AND kind = ? AND epoch_day = ? AND words = ? AS same FROM service_entry WHERE item = ? FOR UPDATE",
                         entry.party(),
                         entry.kind().name(),
                         entry.day().toEpochDay(),
                         entry.words(),
-                        ownableItemId)
-                .list(session, row -> row.getBoolean(1));
+                        item)
+                .list(session, row -> row.getBoolean("same"));
     }
 
-    void insert(ServiceEntry entry, String ownableItemId, long now, long submission) {
+    void insert(ServiceEntry entry, String item, long now, long submission) {
         Sql.of(
                         "INSERT INTO service_entry (id, item, kind, epoch_day, words, party_id, workshop_name, written_at, submission) VALUES (?)",
                         List.of(
                                 entry.id(),
-                                ownableItemId,
+                                item,
                                 entry.kind().name(),
                                 entry.day().toEpochDay(),
                                 entry.words(),
@@ -67,5 +68,15 @@ class ServiceEntryRepository {
                                 now,
                                 submission))
                 .execute(session);
+    }
+
+    /** Erases the words, and keeps the entry. */
+    void withdraw(String id) {
+        Sql.of("UPDATE service_entry SET withdrawn = TRUE, words = '' WHERE id = ?", id)
+                .execute(session);
+    }
+
+    void deleteOfSubmission(long submission) {
+        Sql.of("DELETE FROM service_entry WHERE submission = ?", submission).execute(session);
     }
 }

@@ -1,16 +1,15 @@
 package com.jitrace.app.consumer.service;
 
-import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.RightsQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code workshop} in the open database. */
+/** The partners that a brand has appointed as workshops. */
 @Dependent
 class WorkshopRepository {
-
     private final Session session;
 
     @Inject
@@ -18,15 +17,11 @@ class WorkshopRepository {
         this.session = session;
     }
 
-    /** The condition for authorisations of a party that are in force. */
-    static Sql inForce(Object party, long now) {
-        return Sql.of("to_party = ? AND revoked_at = 0 AND ? BETWEEN from_time AND until_time", party, now);
-    }
-
+    /** Every partner, by name. */
     List<AppointingWorkshops.WorkshopChoice> choices(long now) {
         return Sql.of("""
-                SELECT p.party_id, p.name, w.party_id IS NOT NULL AS appointed, EXISTS (SELECT 1 FROM rm_authorisation WHERE ?) AS authorised
-                FROM partner p LEFT JOIN workshop w ON w.party_id = p.party_id ORDER BY p.name""", inForce(Sql.of("p.party_id"), now))
+                SELECT p.party_id, p.name, w.party_id IS NOT NULL AS appointed, ? AS authorised
+                FROM partner p LEFT JOIN workshop w ON w.party_id = p.party_id ORDER BY p.name""", RightsQueries.isAuthorised(Sql.of("p.party_id"), now))
                 .list(
                         session,
                         row -> new AppointingWorkshops.WorkshopChoice(
@@ -36,16 +31,21 @@ class WorkshopRepository {
                                 row.getBoolean("authorised")));
     }
 
-    long countWorkshopRights(WritingServiceBooks.OpenBook book, long now, IssuedItem item) {
-        Sql rights = Sql.of(
-                "SELECT COUNT(*) FROM workshop JOIN rm_authorisation ON to_party = party_id WHERE ? AND (products = '*' OR products LIKE ?)",
-                inForce(book.party(), now),
-                Sql.containing(item.productId()));
-        return rights.number(session);
+    /** Whether the party is appointed and has an authorisation for the product. */
+    boolean isWorkshopFor(String party, String productId, long now) {
+        return Sql.of(
+                                "SELECT EXISTS (SELECT 1 FROM workshop w WHERE w.party_id = ? AND ?)",
+                                party,
+                                RightsQueries.isAuthorisedFor(Sql.of("w.party_id"), productId, now))
+                        .number(session)
+                == 1;
     }
 
-    void withdrawEntry(String id) {
-        Sql.of("UPDATE service_entry SET withdrawn = TRUE, words = '' WHERE id = ?", id)
-                .execute(session);
+    void appoint(String party) {
+        Sql.of("REPLACE INTO workshop (party_id) VALUES (?)", party).execute(session);
+    }
+
+    void dismiss(String party) {
+        Sql.of("DELETE FROM workshop WHERE party_id = ?", party).execute(session);
     }
 }

@@ -98,9 +98,8 @@ public class WritingServiceBooks {
 
         return !organisations.hasEnded(item.brand())
                 && unitOfWork.readDatabaseOf(
-                                item.brand(),
-                                () -> workshopRepository.countWorkshopRights(book, unitOfWork.now(), item))
-                        > 0;
+                        item.brand(),
+                        () -> workshopRepository.isWorkshopFor(book.party(), item.productId(), unitOfWork.now()));
     }
 
     /** As the brand lists it, because the organisation of a listed partner has a suffix in its name. */
@@ -179,7 +178,7 @@ public class WritingServiceBooks {
                     .noneMatch(entry -> entry.id().equals(id) && book.mayWithdraw(entry))) {
                 return Optional.of(CareRefusal.ENTRY);
             }
-            workshopRepository.withdrawEntry(id);
+            serviceEntryRepository.withdraw(id);
             return Optional.empty();
         });
     }

@@ -54,13 +54,13 @@ public class CheckingTaps {
 
     private Tap store(IssuedItem item, TagKeys keys, Optional<SunMessage> message, Visit visit) {
         return databases.inTransaction(item.brand(), () -> {
-            TapHistory history = tagTapRepository.lock(item);
+            TapHistory history = new TapHistory(item, tagTapRepository.lock(item));
             long now = clock.millis();
             int sourceHash = visit.source().hash(keyring.derived(item.brand()));
             Tap tap = message.isPresent()
                     ? history.add(message.get(), sourceHash, browserHash(keys, message.get(), visit), now)
                     : history.addInvalid(now);
-            history.store();
+            tagTapRepository.update(item, history.taps());
             history.doubt().ifPresent(doubt -> events.publish(doubt));
             return tap;
         });

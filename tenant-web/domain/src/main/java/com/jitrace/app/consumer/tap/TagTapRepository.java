@@ -6,9 +6,23 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code tag_tap} in the open database. */
+/** What is remembered of the taps on each item's tag. */
 @Dependent
 class TagTapRepository {
+    /**
+     * @param chips each chip with its highest counter, as "uid:counter", separated by spaces
+     * @param sourceHash of the last source that reused a link
+     * @param browserHash of the newest tap
+     */
+    record Taps(
+            String chips,
+            long tappedAt,
+            int reused,
+            int invalid,
+            int skipped,
+            long doubtedAt,
+            int sourceHash,
+            int browserHash) {}
 
     private final Session session;
 
@@ -17,40 +31,31 @@ class TagTapRepository {
         this.session = session;
     }
 
-    TapHistory lock(IssuedItem item) {
+    /** Adds the item's row if it has none. */
+    Taps lock(IssuedItem item) {
         Sql.of(
                         "INSERT INTO tag_tap (ref, item_index) VALUES (?, ?) ON DUPLICATE KEY UPDATE ref = ref",
                         item.ref(),
                         item.index())
                 .execute(session);
         return Sql.of("SELECT * FROM tag_tap WHERE ref = ? AND item_index = ? FOR UPDATE", item.ref(), item.index())
-                .list(session, row -> new TapHistory(this, item, row))
+                .list(session, Taps.class)
                 .getFirst();
     }
 
-    void update(
-            String chips,
-            long tappedAt,
-            int reused,
-            int invalid,
-            int skipped,
-            long doubtedAt,
-            int reuseSourceHash,
-            int lastBrowserHash,
-            String ref,
-            int index) {
+    void update(IssuedItem item, Taps taps) {
         Sql.of(
                         "UPDATE tag_tap SET chips = ?, tapped_at = ?, reused = ?, invalid = ?, skipped = ?, doubted_at = ?, source_hash = ?, browser_hash = ? WHERE ref = ? AND item_index = ?",
-                        chips,
-                        tappedAt,
-                        reused,
-                        invalid,
-                        skipped,
-                        doubtedAt,
-                        reuseSourceHash,
-                        lastBrowserHash,
-                        ref,
-                        index)
+                        taps.chips(),
+                        taps.tappedAt(),
+                        taps.reused(),
+                        taps.invalid(),
+                        taps.skipped(),
+                        taps.doubtedAt(),
+                        taps.sourceHash(),
+                        taps.browserHash(),
+                        item.ref(),
+                        item.index())
                 .execute(session);
     }
 }

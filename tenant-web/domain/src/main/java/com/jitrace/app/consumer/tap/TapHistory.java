@@ -2,8 +2,6 @@ package com.jitrace.app.consumer.tap;
 
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.nfc.SunMessage;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
@@ -27,7 +25,6 @@ final class TapHistory {
     private static final Duration BETWEEN_DOUBTS = Duration.ofHours(1);
 
     private final IssuedItem item;
-    private final TagTapRepository tagTapRepository;
     private final Map<String, Integer> counters = new TreeMap<>();
     private long tappedAt;
     private int reused;
@@ -38,20 +35,19 @@ final class TapHistory {
     private int lastBrowserHash;
     private boolean newDoubt;
 
-    TapHistory(TagTapRepository tagTapRepository, IssuedItem item, ResultSet row) throws SQLException {
-        this.tagTapRepository = tagTapRepository;
+    TapHistory(IssuedItem item, TagTapRepository.Taps stored) {
         this.item = item;
-        Arrays.stream(row.getString("chips").split(" "))
+        Arrays.stream(stored.chips().split(" "))
                 .filter(chip -> !chip.isEmpty())
                 .map(chip -> chip.split(":", 2))
                 .forEach(chip -> counters.put(chip[0], Integer.valueOf(chip[1])));
-        tappedAt = row.getLong("tapped_at");
-        reused = row.getInt("reused");
-        invalid = row.getInt("invalid");
-        skipped = row.getInt("skipped");
-        doubtedAt = row.getLong("doubted_at");
-        reuseSourceHash = row.getInt("source_hash");
-        lastBrowserHash = row.getInt("browser_hash");
+        tappedAt = stored.tappedAt();
+        reused = stored.reused();
+        invalid = stored.invalid();
+        skipped = stored.skipped();
+        doubtedAt = stored.doubtedAt();
+        reuseSourceHash = stored.sourceHash();
+        lastBrowserHash = stored.browserHash();
     }
 
     Tap addInvalid(long now) {
@@ -112,20 +108,11 @@ final class TapHistory {
                 : Optional.empty();
     }
 
-    void store() {
+    TagTapRepository.Taps taps() {
         String chips = counters.entrySet().stream()
                 .map(chip -> chip.getKey() + ":" + chip.getValue())
                 .collect(Collectors.joining(" "));
-        tagTapRepository.update(
-                chips,
-                tappedAt,
-                reused,
-                invalid,
-                skipped,
-                doubtedAt,
-                reuseSourceHash,
-                lastBrowserHash,
-                item.ref(),
-                item.index());
+        return new TagTapRepository.Taps(
+                chips, tappedAt, reused, invalid, skipped, doubtedAt, reuseSourceHash, lastBrowserHash);
     }
 }

@@ -16,6 +16,7 @@ import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.document.Commitments;
 import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.CertificationQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.Cursor;
@@ -30,7 +31,10 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class BatchFactsReader {
     private static final QueryCache.Query<BatchFacts> BATCH = new QueryCache.Query<>(
-            facts -> facts.sheet().map(ProductData::memoryBytes).orElse(0), "product", "rm_product", "rm_batch");
+            facts -> facts.sheet().map(ProductData::memoryBytes).orElse(0),
+            "product",
+            CertificationQueries.PRODUCTS_TABLE,
+            CertificationQueries.BATCHES_TABLE);
     private static final QueryCache.Query<BatchFlags> FLAGS = new QueryCache.Query<>(Stream.of(
                     List.of("delivery_report", "site", PresentingBrand.SETTINGS_TABLE, ArrivalQueries.CONFIRMATIONS),
                     GoodsMarkRepository.TABLES,
@@ -39,7 +43,7 @@ class BatchFactsReader {
             .flatMap(List::stream)
             .toArray(String[]::new));
     private static final QueryCache.Query<LotFacts> LOT =
-            new QueryCache.Query<>("production_lot", "rm_lot", "opening" + QueryCache.OLD_ROWS);
+            new QueryCache.Query<>("production_lot", CertificationQueries.LOTS_TABLE, "opening" + QueryCache.OLD_ROWS);
     private static final QueryCache.Query<Optional<ProductData>> EARLIER_SHEET =
             new QueryCache.Query<>(sheet -> sheet.map(ProductData::memoryBytes).orElse(0), "product");
 

@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RightsQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -24,7 +25,7 @@ public class FindingShops {
     private static final QueryCache.Query<Shops> SHOPS =
             new QueryCache.Query<>(shops -> 1_000 * shops.first().size(), "site");
     private static final QueryCache.Query<List<CertifiedAuthorisation>> IN_REGION =
-            new QueryCache.Query<>(all -> 1_000 * all.size(), "rm_authorisation", "site");
+            new QueryCache.Query<>(all -> 1_000 * all.size(), RightsQueries.AUTHORISATIONS_TABLE, "site");
 
     /** @param more whether the region has further shops */
     public record Shops(List<Site> first, boolean more) {

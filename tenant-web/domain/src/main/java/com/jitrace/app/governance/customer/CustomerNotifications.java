@@ -15,11 +15,11 @@ import java.util.Set;
 @ApplicationScoped
 class CustomerNotifications {
 
-    private final CustomerStateRepository customerStateRepository;
+    private final CustomerDirectoryQueries customerDirectoryQueries;
 
     @Inject
-    CustomerNotifications(CustomerStateRepository customerStateRepository) {
-        this.customerStateRepository = customerStateRepository;
+    CustomerNotifications(CustomerDirectoryQueries customerDirectoryQueries) {
+        this.customerDirectoryQueries = customerDirectoryQueries;
     }
 
     @Produces
@@ -27,7 +27,7 @@ class CustomerNotifications {
         return new Notifier("customer-notifications", notifying).on(CustomerNews.TYPE, CustomerNews.class, news -> {
             Addressees to = news.forOperators()
                     ? new Addressees.InOrganisations(
-                            databases.readOnlyControl(customerStateRepository::operators), Set.of(Role.OPERATOR))
+                            databases.readOnlyControl(customerDirectoryQueries::operators), Set.of(Role.OPERATOR))
                     : Addressees.roles(Role.BRAND_ADMIN);
             return to.get(news.kind(), news.argument(), "/console/" + news.page() + ".xhtml");
         });

@@ -2,7 +2,9 @@ package com.jitrace.app.governance.customer;
 
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.StatementText;
+import com.jitrace.app.sync.readmodel.CertificationQueries;
 import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
+import com.jitrace.app.sync.readmodel.RightsQueries;
 import com.jitrace.chain.entry.Licence;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -10,30 +12,33 @@ import java.time.YearMonth;
 import java.util.List;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** A brand's licences, and what it used of the platform. */
 @Dependent
 class CustomerQueries {
 
     private final Session session;
     private final ItemHistoryQueries itemHistoryQueries;
+    private final RightsQueries rightsQueries;
+    private final CertificationQueries certificationQueries;
 
     @Inject
-    CustomerQueries(Session session, ItemHistoryQueries itemHistoryQueries) {
+    CustomerQueries(
+            Session session,
+            ItemHistoryQueries itemHistoryQueries,
+            RightsQueries rightsQueries,
+            CertificationQueries certificationQueries) {
         this.session = session;
         this.itemHistoryQueries = itemHistoryQueries;
+        this.rightsQueries = rightsQueries;
+        this.certificationQueries = certificationQueries;
     }
 
     LicenceBalance licenceBalance(long now) {
         return new LicenceBalance(
-                Sql.of(
-                                "SELECT id, granted, issued, until_time FROM rm_licence ORDER BY until_time DESC, granted DESC, id")
-                        .list(
-                                session,
-                                row -> new LicenceBalance.HeldLicence(
-                                        row.getString("id"),
-                                        row.getLong("granted"),
-                                        row.getLong("issued"),
-                                        row.getLong("until_time"))),
+                rightsQueries.licenceUses().stream()
+                        .map(use ->
+                                new LicenceBalance.HeldLicence(use.id(), use.granted(), use.issued(), use.untilTime()))
+                        .toList(),
                 now);
     }
 
@@ -56,24 +61,14 @@ class CustomerQueries {
         long to = MonthlyUsage.start(month.plusMonths(1));
         return new MonthlyUsage(
                 month.toString(),
-                Sql.of("SELECT SUM(granted) FROM rm_licence WHERE id IN (?)", grantedLicences)
-                        .number(session),
-                Sql.of("SELECT SUM(count) FROM rm_batch WHERE block_time >= ? AND block_time < ?", from, to)
-                        .number(session),
-                Sql.of(
-                                "SELECT COUNT(DISTINCT leaf_index) FROM rm_event WHERE leaf_index >= ? AND leaf_index < ?",
-                                itemHistoryQueries.firstLeafAt(from),
-                                itemHistoryQueries.firstLeafAt(to))
-                        .number(session),
+                rightsQueries.codesGrantedBy(grantedLicences),
+                certificationQueries.countCodesIssuedBetween(from, to),
+                itemHistoryQueries.countEntriesBetween(from, to),
                 Sql.of(
                                 "SELECT SUM(checks) FROM check_day WHERE epoch_day BETWEEN ? AND ?",
                                 month.atDay(1).toEpochDay(),
                                 month.atEndOfMonth().toEpochDay())
                         .number(session),
                 Sql.of("SELECT SUM(bytes + picture_bytes) FROM media_space").number(session));
-    }
-
-    void setWarning(String column, String key) {
-        Sql.of("UPDATE customer_state SET " + column + " = ?", key).execute(session);
     }
 }

@@ -1,18 +1,24 @@
 package com.jitrace.app.governance.customer;
 
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.util.List;
 import org.hibernate.Session;
 
-/** Finds brands and operators in the control database. */
+/** Remembers the last warnings about its licences that a brand was sent. */
 @Dependent
 class CustomerStateRepository {
+    /** What runs out. */
+    enum Shortage {
+        TIME("time_warning"),
+        CODES("codes_warning");
 
-    /** @param ended whether it has left the platform */
-    record BrandRow(OrganisationId id, String name, String party, boolean ended) {}
+        private final String column;
+
+        Shortage(String column) {
+            this.column = column;
+        }
+    }
 
     private final Session session;
 
@@ -21,25 +27,13 @@ class CustomerStateRepository {
         this.session = session;
     }
 
-    /** By name. */
-    List<BrandRow> brands() {
-        return Sql.of(
-                        "SELECT o.id, o.name, p.id, o.ended FROM organisation o JOIN party p ON p.organisation_id = o.id AND p.tenant_id = o.id WHERE o.kind = 'BRAND' ORDER BY o.name")
-                .list(
-                        session,
-                        row -> new BrandRow(
-                                new OrganisationId(row.getString(1)),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getBoolean(4)));
+    boolean isLastWarning(Shortage shortage, String key) {
+        return Sql.of("SELECT " + shortage.column + " FROM customer_state")
+                .texts(session)
+                .contains(key);
     }
 
-    List<OrganisationId> operators() {
-        return Sql.of("SELECT id FROM organisation WHERE kind = 'OPERATOR'")
-                .list(session, row -> new OrganisationId(row.getString("id")));
-    }
-
-    List<String> sentWarning(String column) {
-        return Sql.of("SELECT " + column + " FROM customer_state").texts(session);
+    void storeWarning(Shortage shortage, String key) {
+        Sql.of("UPDATE customer_state SET " + shortage.column + " = ?", key).execute(session);
     }
 }

@@ -22,18 +22,18 @@ public class EndingLicences {
 
     private final Databases databases;
     private final Clock clock;
-    private final CustomerStateRepository customerStateRepository;
+    private final CustomerDirectoryQueries customerDirectoryQueries;
     private final RightsQueries rightsQueries;
 
     @Inject
     EndingLicences(
             Databases databases,
             Clock clock,
-            CustomerStateRepository customerStateRepository,
+            CustomerDirectoryQueries customerDirectoryQueries,
             RightsQueries rightsQueries) {
         this.databases = databases;
         this.clock = clock;
-        this.customerStateRepository = customerStateRepository;
+        this.customerDirectoryQueries = customerDirectoryQueries;
         this.rightsQueries = rightsQueries;
     }
 
@@ -42,13 +42,13 @@ public class EndingLicences {
         long now = clock.millis();
         Map<String, Long> endByParty = new HashMap<>();
 
-        for (OrganisationId operators : databases.readOnlyControl(customerStateRepository::operators)) {
+        for (OrganisationId operators : databases.readOnlyControl(customerDirectoryQueries::operators)) {
             databases
                     .withoutCountingAsUse(
                             () -> databases.readOnly(operators, () -> rightsQueries.lastLicenceEndByBrand()))
                     .forEach((party, end) -> endByParty.merge(party, end, Math::max));
         }
-        return databases.readOnlyControl(customerStateRepository::brands).stream()
+        return databases.readOnlyControl(customerDirectoryQueries::brands).stream()
                 .filter(brand -> !brand.ended())
                 .map(brand -> {
                     long until = endByParty.getOrDefault(brand.party(), Long.MAX_VALUE);

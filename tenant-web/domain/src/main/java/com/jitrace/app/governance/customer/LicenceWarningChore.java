@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.customer;
 
+import com.jitrace.app.governance.customer.CustomerStateRepository.Shortage;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -20,8 +21,8 @@ import java.util.stream.Stream;
 /** Warns a brand's administrators before its codes or its time run out, once for each step. */
 @ApplicationScoped
 class LicenceWarningChore implements Chore {
-    /** @param column of {@code customer_state} that remembers the key of the last news */
-    private record Unsent(String column, CustomerNews news) {}
+
+    private record Unsent(Shortage shortage, CustomerNews news) {}
 
     private final Databases databases;
     private final Organisations organisations;
@@ -73,7 +74,8 @@ class LicenceWarningChore implements Chore {
             // a read model that is being rebuilt may lack the renewal
             if (cursorRepository.height() >= dueHeight) {
                 for (Unsent one : unsent(customerQueries.licenceBalance(clock.millis()))) {
-                    customerQueries.setWarning(one.column(), one.news().key());
+                    customerStateRepository.storeWarning(
+                            one.shortage(), one.news().key());
                     events.publish(one.news());
                 }
             }
@@ -84,19 +86,18 @@ class LicenceWarningChore implements Chore {
     private List<Unsent> unsent(LicenceBalance balance) {
         Optional<Unsent> time = balance.timeWarning()
                 .map(warning -> new Unsent(
-                        "time_warning",
+                        Shortage.TIME,
                         news(warning, balance.until() + " " + balance.timeWarningsDue(), Minute.of(balance.until()))));
         Optional<Unsent> codes = balance.codesWarning()
                 .map(warning -> new Unsent(
-                        "codes_warning",
+                        Shortage.CODES,
                         news(
                                 warning,
                                 String.valueOf(balance.licences().size()),
                                 String.format(Locale.ROOT, "%,d", balance.left()))));
         return Stream.concat(time.stream(), codes.stream())
-                .filter(one -> !customerStateRepository
-                        .sentWarning(one.column())
-                        .contains(one.news().key()))
+                .filter(one -> !customerStateRepository.isLastWarning(
+                        one.shortage(), one.news().key()))
                 .toList();
     }
 

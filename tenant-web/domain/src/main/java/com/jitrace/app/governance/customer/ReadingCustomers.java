@@ -24,7 +24,7 @@ public class ReadingCustomers {
     private final CurrentUser user;
     private final Clock clock;
     private final CustomerQueries customerQueries;
-    private final CustomerStateRepository customerStateRepository;
+    private final CustomerDirectoryQueries customerDirectoryQueries;
     private final LicencePlanRepository licencePlanRepository;
     private final LicenceRequestRepository licenceRequestRepository;
     private final SuspensionQueries suspensionQueries;
@@ -36,7 +36,7 @@ public class ReadingCustomers {
             CurrentUser user,
             Clock clock,
             CustomerQueries customerQueries,
-            CustomerStateRepository customerStateRepository,
+            CustomerDirectoryQueries customerDirectoryQueries,
             LicencePlanRepository licencePlanRepository,
             LicenceRequestRepository licenceRequestRepository,
             SuspensionQueries suspensionQueries) {
@@ -45,7 +45,7 @@ public class ReadingCustomers {
         this.user = user;
         this.clock = clock;
         this.customerQueries = customerQueries;
-        this.customerStateRepository = customerStateRepository;
+        this.customerDirectoryQueries = customerDirectoryQueries;
         this.licencePlanRepository = licencePlanRepository;
         this.licenceRequestRepository = licenceRequestRepository;
         this.suspensionQueries = suspensionQueries;
@@ -65,7 +65,7 @@ public class ReadingCustomers {
 
     /** The brands that have not left, by name. */
     public List<CustomerAccount> all() {
-        return databases.withoutCountingAsUse(() -> databases.readOnlyControl(customerStateRepository::brands).stream()
+        return databases.withoutCountingAsUse(() -> databases.readOnlyControl(customerDirectoryQueries::brands).stream()
                 .filter(brand -> !brand.ended())
                 .map(brand -> read(brand.id(), brand.name()))
                 .toList());

@@ -34,7 +34,7 @@ class WritingUsageFile implements JobHandler {
     private final ProjectionProgress progress;
     private final ReadModelQueries readModelQueries;
     private final CustomerQueries customerQueries;
-    private final CustomerStateRepository customerStateRepository;
+    private final CustomerDirectoryQueries customerDirectoryQueries;
     private final LicencePlanRepository licencePlanRepository;
     private final SuspensionQueries suspensionQueries;
 
@@ -44,14 +44,14 @@ class WritingUsageFile implements JobHandler {
             ProjectionProgress progress,
             ReadModelQueries readModelQueries,
             CustomerQueries customerQueries,
-            CustomerStateRepository customerStateRepository,
+            CustomerDirectoryQueries customerDirectoryQueries,
             LicencePlanRepository licencePlanRepository,
             SuspensionQueries suspensionQueries) {
         this.databases = databases;
         this.progress = progress;
         this.readModelQueries = readModelQueries;
         this.customerQueries = customerQueries;
-        this.customerStateRepository = customerStateRepository;
+        this.customerDirectoryQueries = customerDirectoryQueries;
         this.licencePlanRepository = licencePlanRepository;
         this.suspensionQueries = suspensionQueries;
     }
@@ -65,12 +65,12 @@ class WritingUsageFile implements JobHandler {
     public JobResult run(JobRun run) throws IOException {
         YearMonth month = YearMonth.parse(run.parameters().text("month"));
         List<String> granted = databases.readOnlyControl(() -> customerQueries.licencesGrantedIn(month));
-        List<CustomerStateRepository.BrandRow> brands = databases.readOnlyControl(customerStateRepository::brands);
+        List<CustomerDirectoryQueries.BrandRow> brands = databases.readOnlyControl(customerDirectoryQueries::brands);
         SecretResult result = new SecretResult(run);
         try (Writer out = new OutputStreamWriter(result.open(), StandardCharsets.UTF_8)) {
             out.write(HEADER);
             int done = 0;
-            for (CustomerStateRepository.BrandRow brand : brands) {
+            for (CustomerDirectoryQueries.BrandRow brand : brands) {
                 out.write(databases.withoutCountingAsUse(() -> line(brand, month, granted)));
                 run.progress(++done, brands.size());
             }
@@ -81,7 +81,7 @@ class WritingUsageFile implements JobHandler {
                 "");
     }
 
-    private String line(CustomerStateRepository.BrandRow brand, YearMonth month, List<String> granted) {
+    private String line(CustomerDirectoryQueries.BrandRow brand, YearMonth month, List<String> granted) {
         Optional<LicencePlan> plan = databases.readOnlyControl(() -> licencePlanRepository.ofBrand(brand.id()));
         long dueHeight = progress.of(brand.id()).dueHeight();
         return databases.inTransaction(brand.id(), () -> {
@@ -106,7 +106,7 @@ class WritingUsageFile implements JobHandler {
         });
     }
 
-    private String status(CustomerStateRepository.BrandRow brand) {
+    private String status(CustomerDirectoryQueries.BrandRow brand) {
         if (brand.ended()) {
             return "left";
         }

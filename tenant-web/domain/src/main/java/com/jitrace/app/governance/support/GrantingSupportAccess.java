@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Minute;
@@ -18,7 +17,6 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Lets a brand's administrator grant and end support access. */
 @ApplicationScoped
@@ -30,7 +28,6 @@ public class GrantingSupportAccess {
     private final Team team;
     private final SecurityLog log;
     private final Events events;
-    private final Session session;
     private final SupportGrantRepository supportGrantRepository;
 
     @Inject
@@ -39,13 +36,11 @@ public class GrantingSupportAccess {
             Team team,
             SecurityLog log,
             Events events,
-            Session session,
             SupportGrantRepository supportGrantRepository) {
         this.unitOfWork = unitOfWork;
         this.team = team;
         this.log = log;
         this.events = events;
-        this.session = session;
         this.supportGrantRepository = supportGrantRepository;
     }
 
@@ -64,11 +59,8 @@ public class GrantingSupportAccess {
         long until = unitOfWork.now() + Duration.ofHours(hours).toMillis();
         // first, so that there is no access that the log lacks
         log.record(admin, SecurityEvent.Kind.SUPPORT_GRANTED, Minute.of(until));
-        execute(Sql.of(
-                "REPLACE INTO support_grant (organisation_id, account_id, account_version, key_line, ends_at) SELECT organisation_id, id, version, ?, ? FROM account WHERE id = ? AND disabled_at = 0",
-                Caller.current().keyLine(),
-                until,
-                admin.accountId()));
+        change(() -> supportGrantRepository.replace(
+                admin.accountId(), Caller.current().keyLine(), until));
         return unitOfWork.inTransaction(() -> {
             events.publish(CustomerNews.toBrand(unitOfWork.newId(), "security.support", Minute.of(until)));
             events.publish(CustomerNews.toOperators(unitOfWork.newId(), "support.granted", admin.organisationName()));
@@ -79,16 +71,14 @@ public class GrantingSupportAccess {
     /** Does nothing without a grant. */
     public void end() {
         if (inForce().isPresent()) {
-            execute(Sql.of(
-                    "DELETE FROM support_grant WHERE organisation_id = ?",
-                    unitOfWork.user().organisationId()));
+            change(() -> supportGrantRepository.delete(unitOfWork.user().organisationId()));
             log.record(unitOfWork.user(), SecurityEvent.Kind.SUPPORT_ENDED, "");
         }
     }
 
-    private void execute(Sql change) {
+    private void change(Runnable change) {
         unitOfWork.inControlDatabase(() -> {
-            change.execute(session);
+            change.run();
             return true;
         });
     }

@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code support_grant} in the open database. */
+/** The brands' grants of support access, in the control database; a brand has one at most. */
 @Dependent
 class SupportGrantRepository {
     /** An account's version changes with its roles and its password and when it is disabled, so the grant ends with each of them. */
@@ -32,5 +32,20 @@ class SupportGrantRepository {
                                 row.getLong("ends_at")))
                 .stream()
                 .findFirst();
+    }
+
+    /** Grants access to the account's organisation, unless the account is disabled. */
+    void replace(String accountId, String keyLine, long endsAt) {
+        Sql.of(
+                        "REPLACE INTO support_grant (organisation_id, account_id, account_version, key_line, ends_at)"
+                                + " SELECT organisation_id, id, version, ?, ? FROM account WHERE id = ? AND disabled_at = 0",
+                        keyLine,
+                        endsAt,
+                        accountId)
+                .execute(session);
+    }
+
+    void delete(String brand) {
+        Sql.of("DELETE FROM support_grant WHERE organisation_id = ?", brand).execute(session);
     }
 }

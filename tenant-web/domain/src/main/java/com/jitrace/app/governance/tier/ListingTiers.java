@@ -20,6 +20,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.PartnerStockQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -101,6 +102,7 @@ public class ListingTiers {
     private final TerritoryQueries territoryQueries;
     private final TierQueries tierQueries;
     private final PartnershipRepository partnershipRepository;
+    private final PartnerStockQueries partnerStockQueries;
 
     @Inject
     ListingTiers(
@@ -112,7 +114,8 @@ public class ListingTiers {
             ArrivalQueries.Factory arrivalQueriesFactory,
             TerritoryQueries territoryQueries,
             TierQueries tierQueries,
-            PartnershipRepository partnershipRepository) {
+            PartnershipRepository partnershipRepository,
+            PartnerStockQueries partnerStockQueries) {
         this.partnerships = partnerships;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
@@ -122,6 +125,7 @@ public class ListingTiers {
         this.territoryQueries = territoryQueries;
         this.tierQueries = tierQueries;
         this.partnershipRepository = partnershipRepository;
+        this.partnerStockQueries = partnerStockQueries;
     }
 
     /** Each partner is followed by its own. */
@@ -173,9 +177,9 @@ public class ListingTiers {
                 PartnerDirectory.sorted(members, one -> one.entry().details().number());
             case "salesperson" ->
                 PartnerDirectory.sorted(members, one -> one.entry().details().salesperson());
-            case "sites" -> bySum(members, channels, () -> tierQueries.siteCounts());
+            case "sites" -> bySum(members, channels, tierQueries::siteCounts);
             case "stock" ->
-                bySum(members, channels.stream().filter(Channel::isOwn).toList(), () -> tierQueries.itemsByHolder());
+                bySum(members, channels.stream().filter(Channel::isOwn).toList(), partnerStockQueries::itemsByHolder);
             default -> members;
         };
     }
@@ -253,7 +257,7 @@ public class ListingTiers {
                     .collect(Collectors.groupingBy(CertifiedAuthorisation::toParty));
             Map<String, PartnerTerritory> territories = territoryQueries.byParty(given);
             Map<String, Long> sites = tierQueries.siteCountsOf(parties);
-            Map<String, Long> items = channel.isOwn() ? tierQueries.itemsHeldBy(parties) : Map.of();
+            Map<String, Long> items = channel.isOwn() ? partnerStockQueries.itemsHeldBy(parties) : Map.of();
             Function<String, Receipts> receipts = receipts(parties);
             Set<String> codeReaders = partnershipRepository.codeReadersAmong(parties);
             return entries.stream()

@@ -6,10 +6,8 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.GrantorFactQueries;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjects;
@@ -21,8 +19,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.hibernate.Session;
 
 /** Lets a brand's administrator give out and revoke keys to closed fields. Both are written to the security log. */
 @ApplicationScoped
@@ -45,7 +43,6 @@ public class GrantingPassportAccess {
     private final SecurityLog log;
     private final RandomGenerator random;
     private final GrantorQueries grantorQueries;
-    private final Session session;
     private final PassportGrantRepository passportGrantRepository;
 
     @Inject
@@ -55,14 +52,12 @@ public class GrantingPassportAccess {
             SecurityLog log,
             RandomGenerator random,
             GrantorQueries grantorQueries,
-            Session session,
             PassportGrantRepository passportGrantRepository) {
         this.unitOfWork = unitOfWork;
         this.subjects = subjects;
         this.log = log;
         this.random = random;
         this.grantorQueries = grantorQueries;
-        this.session = session;
         this.passportGrantRepository = passportGrantRepository;
     }
 
@@ -124,23 +119,23 @@ public class GrantingPassportAccess {
     /** The user takes the grant over, and its key works again. False when it has expired or was revoked. */
     public boolean confirm(String id) {
         Caller.requireRecentFactor();
+        Grantor grantor = grantorQueries.required(unitOfWork.user());
         return change(
                 id,
-                GrantorFactQueries.assignments(grantorQueries.required(unitOfWork.user())),
+                grant -> passportGrantRepository.setGrantor(grant.id(), grantor),
                 SecurityEvent.Kind.PASSPORT_GRANTED);
     }
 
     /** False when no such grant is in force. */
     public boolean revoke(String id) {
-        return change(id, Sql.of("revoked = 1"), SecurityEvent.Kind.PASSPORT_REVOKED);
+        return change(id, grant -> passportGrantRepository.revoke(grant.id()), SecurityEvent.Kind.PASSPORT_REVOKED);
     }
 
-    private boolean change(String id, Sql assignments, SecurityEvent.Kind kind) {
+    private boolean change(String id, Consumer<PassportGrant> change, SecurityEvent.Kind kind) {
         return unitOfWork.inTransaction(() -> {
             List<PassportGrant> found = passportGrantRepository.lock(unitOfWork.now(), id);
             for (PassportGrant grant : found) {
-                Sql.of("UPDATE passport_grant SET ? WHERE id = ?", assignments, grant.id())
-                        .execute(session);
+                change.accept(grant);
                 log.recordInTransaction(unitOfWork.user(), kind, grant.holder());
             }
             return !found.isEmpty();

@@ -84,4 +84,13 @@ class PassportGrantRepository {
                         now)
                 .list(session, Grantor::read);
     }
+
+    void setGrantor(String id, Grantor grantor) {
+        Sql.of("UPDATE passport_grant SET ? WHERE id = ?", GrantorFactQueries.assignments(grantor), id)
+                .execute(session);
+    }
+
+    void revoke(String id) {
+        Sql.of("UPDATE passport_grant SET revoked = 1 WHERE id = ?", id).execute(session);
+    }
 }

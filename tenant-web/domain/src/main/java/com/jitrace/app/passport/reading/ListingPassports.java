@@ -74,7 +74,7 @@ public class ListingPassports {
 
     /** Newest first; the text is part of a product's name or GTIN, or "". */
     public List<PassportRow> list(String text, int offset, int rowsMax) {
-        return unitOfWork.inTransaction(() -> passportListQueries.list(text, rowsMax, ROWS_MAX, offset));
+        return unitOfWork.inTransaction(() -> passportListQueries.list(text, offset, Math.min(rowsMax, ROWS_MAX)));
     }
 
     public ListRows<PassportRow> page(ListQuery query) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Lists the newest version of each of a brand's passports. */
 @Dependent
 class PassportListQueries {
 
@@ -30,37 +30,34 @@ class PassportListQueries {
         return session.find(Product.class, subject.productId()).sheet().attributes();
     }
 
-    List<ListingPassports.PassportRow> list(String text, int rowsMax, int rowsMax2, int offset) {
-        return rows(Sql.of(
-                "? ORDER BY v.written_at DESC, v.subject DESC LIMIT ? OFFSET ?",
-                source(text),
-                Math.min(rowsMax, rowsMax2),
-                offset));
+    List<ListingPassports.PassportRow> list(String text, int offset, int rowsMax) {
+        return rows(
+                Sql.of("? ORDER BY v.written_at DESC, v.subject DESC LIMIT ? OFFSET ?", source(text), rowsMax, offset));
     }
 
     ListRows<ListingPassports.PassportRow> page(ListQuery query) {
         SqlList list = new SqlList("v.subject", source(query.text()), "v.written_at DESC, v.subject DESC")
                 .sortable("product", "p.name")
                 .sortable("newest", "v.written_at");
-        return list.read(session, query, rest -> rows(rest));
+        return list.read(session, query, this::rows);
     }
 
     private List<ListingPassports.PassportRow> rows(Sql source) {
         Sql query = Sql.of(
-                "SELECT v.subject, p.name, p.gtin, v.granularity, v.header, (SELECT IF(o.state IN ('FINAL', 'REFUSED'), o.state, 'PENDING') FROM outbox o WHERE o.id = v.outbox_id), v.written_by FROM ?",
+                "SELECT v.subject, p.name, p.gtin, v.granularity, v.header, (SELECT IF(o.state IN ('FINAL', 'REFUSED'), o.state, 'PENDING') FROM outbox o WHERE o.id = v.outbox_id) AS state, v.written_by FROM ?",
                 source);
         return query.list(session, row -> {
-            CanonicalJson header = CanonicalJson.parse(row.getString(5).getBytes(StandardCharsets.UTF_8));
+            CanonicalJson header = CanonicalJson.parse(row.getString("header").getBytes(StandardCharsets.UTF_8));
             return new ListingPassports.PassportRow(
-                    row.getString(1),
-                    row.getString(2),
-                    row.getString(3),
-                    Granularity.valueOf(row.getString(4)),
+                    row.getString("subject"),
+                    row.getString("name"),
+                    row.getString("gtin"),
+                    Granularity.valueOf(row.getString("granularity")),
                     header.text("of"),
                     header.whole("at"),
-                    row.getString(6),
+                    row.getString("state"),
                     header.text("status").equals("archived"),
-                    row.getString(7));
+                    row.getString("written_by"));
         });
     }
 

@@ -2,13 +2,14 @@ package com.jitrace.app.passport.subject;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.CertificationQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Finds the products that can have a passport, which are those on the chain. */
 @Dependent
 class PassportSubjectQueries {
 
@@ -20,7 +21,10 @@ class PassportSubjectQueries {
     }
 
     Optional<PassportSubject> model(OrganisationId brand, String gtin) {
-        return Sql.of("SELECT p.id, p.name FROM product p JOIN rm_product c ON c.id = p.id WHERE p.gtin = ?", gtin)
+        return Sql.of(
+                        "SELECT p.id, p.name FROM product p WHERE p.gtin = ? AND ?",
+                        gtin,
+                        CertificationQueries.hasProduct(Sql.of("p.id")))
                 .list(
                         session,
                         row -> new PassportSubject(

@@ -8,6 +8,7 @@ import com.jitrace.app.passport.subject.Granularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.document.StoredValues;
+import com.jitrace.app.sync.readmodel.CertificationQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -32,10 +33,11 @@ public class PassportVersionRepository {
     public static final int HISTORY_ROWS_MAX = 50;
 
     private static final int SCHEMAS_CACHED_MAX = 50;
-    private static final Sql FINAL = Sql.of("EXISTS (SELECT 1 FROM rm_lot c WHERE c.id = v.anchor)");
+    private static final Sql FINAL = CertificationQueries.hasLot(Sql.of("v.anchor"));
     private static final Sql NOT_REFUSED =
             Sql.of("EXISTS (SELECT 1 FROM outbox o WHERE o.id = v.outbox_id AND o.state <> 'REFUSED')");
-    private static final QueryCache.Query<Boolean> ANY = new QueryCache.Query<>("passport_version", "rm_lot");
+    private static final QueryCache.Query<Boolean> ANY =
+            new QueryCache.Query<>("passport_version", CertificationQueries.LOTS_TABLE);
 
     /** One final version, by its time in milliseconds since 1970. */
     public record Revision(long writtenAt, Granularity granularity) {}
@@ -169,7 +171,8 @@ public class PassportVersionRepository {
 
     private List<PassportVersion> read(Sql which, Audience audience) {
         return Sql.of(
-                        "SELECT v.subject, v.header, v.openings, v.anchor_index, v.anchor_size, v.anchor_path, a.leaf_index FROM passport_version v LEFT JOIN rm_lot a ON a.id = v.anchor ?",
+                        "SELECT v.subject, v.header, v.openings, v.anchor_index, v.anchor_size, v.anchor_path, ? AS anchor_leaf FROM passport_version v ?",
+                        CertificationQueries.leafOfLot(Sql.of("v.anchor")),
                         which)
                 .list(
                         session,
@@ -181,7 +184,7 @@ public class PassportVersionRepository {
                                         row.getInt("anchor_index"),
                                         row.getInt("anchor_size"),
                                         row.getString("anchor_path"),
-                                        Optional.ofNullable(row.getObject(7, Long.class)))))
+                                        Optional.ofNullable(row.getObject("anchor_leaf", Long.class)))))
                 .stream()
                 .map(row -> new PassportVersion(
                         row.subject(), row.header(), schema(row.header().text("schema")), row.openings(), row.anchor()))

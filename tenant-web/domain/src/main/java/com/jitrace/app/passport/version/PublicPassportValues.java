@@ -3,6 +3,7 @@ package com.jitrace.app.passport.version;
 import com.jitrace.app.extension.DeclaredPassports;
 import com.jitrace.app.extension.PassportValues;
 import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.sync.readmodel.CertificationQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -13,8 +14,8 @@ import java.util.stream.Stream;
 /** Gives packs the public values of final versions. */
 @ApplicationScoped
 class PublicPassportValues implements PassportValues {
-    private static final QueryCache.Query<Map<String, String>> COMMON =
-            new QueryCache.Query<>(values -> 4 * values.toString().length(), "passport_version", "rm_lot");
+    private static final QueryCache.Query<Map<String, String>> COMMON = new QueryCache.Query<>(
+            values -> 4 * values.toString().length(), "passport_version", CertificationQueries.LOTS_TABLE);
 
     private final DeclaredPassports declared;
     private final PassportVersionRepository passportVersionRepository;

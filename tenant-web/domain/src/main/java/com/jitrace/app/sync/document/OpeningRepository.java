@@ -24,6 +24,11 @@ public class OpeningRepository {
         return Optional.ofNullable(session.find(Opening.class, commitment));
     }
 
+    /** Erases salt and content, after which nobody can open the commitment. */
+    public void erase(String commitment) {
+        find(commitment).ifPresent(session::remove);
+    }
+
     /** The openings of these commitments that the database has, without the cost of entities. */
     public List<Opening> findAll(Collection<String> commitments) {
         return commitments.isEmpty()

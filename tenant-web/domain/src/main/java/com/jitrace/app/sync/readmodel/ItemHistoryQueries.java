@@ -6,12 +6,12 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code rm_event} in the open database. */
+/** The recorded steps of items: by item, by place in the log, and summed by period. */
 @Dependent
 public class ItemHistoryQueries {
-    private static final String QUERY = """
-            SELECT INTERVAL(block_time, ?), kind, CASE kind WHEN 'release' THEN product_id WHEN 'sell' THEN holder WHEN 'back' THEN had ELSE receiver END,
-              IF(kind IN ('receive', 'sell'), place, ''), holder = brand AND NOT again, SUM(items)
+    private static final String MOVED_ITEMS = """
+            SELECT INTERVAL(block_time, ?) AS period_number, kind, CASE kind WHEN 'release' THEN product_id WHEN 'sell' THEN holder WHEN 'back' THEN had ELSE receiver END AS moved_subject,
+              IF(kind IN ('receive', 'sell'), place, '') AS moved_place, holder = brand AND NOT again AS by_brand, SUM(items) AS moved_items
             FROM (SELECT e.block_time, b.product_id, b.brand, e.act = 'ship' AND e.prior_addressee <> '' AS again,
                     IF(e.act = 'sell' AND e.author = b.brand, SELLER, e.prior_custodian) AS holder,
                 CASE WHEN e.from_party <> '' AND e.to_party = b.brand AND NOT EXISTS (SELECT 1 FROM rm_event s WHERE s.leaf_index = e.leaf_index + 2
@@ -23,6 +23,13 @@ public class ItemHistoryQueries {
               FROM rm_event e JOIN rm_batch b ON b.ref = e.ref
               WHERE e.leaf_index >= ? AND e.block_time < ? AND e.act IN ('release', 'ship', 'receive', 'sell', 'correct')) moved
             WHERE kind IN ('release', 'sell', 'back') OR kind IS NOT NULL AND receiver NOT IN (holder, brand) GROUP BY 1, 2, 3, 4, 5""".replace("SELLER", ForeignReturnQueries.SELLER);
+
+    /**
+     * @param at when it was captured, or else recorded; milliseconds since 1970
+     * @param toParty the receiver, or ""
+     * @param region ISO 3166-2, or ""
+     */
+    public record ItemStep(long at, String act, String author, String toParty, String region) {}
 
     private final Session session;
     private final ItemEventRepository itemEventRepository;
@@ -53,19 +60,40 @@ public class ItemHistoryQueries {
     /** @param bounds the start of each period and the end of the last, in milliseconds since 1970 */
     public List<MovedItems> movedBetween(List<Long> bounds) {
         return Sql.of(
-                        QUERY,
+                        MOVED_ITEMS,
                         bounds,
                         itemEventRepository.before(bounds.getFirst()).leafIndex(),
                         bounds.getLast())
                 .list(
                         session,
                         row -> new MovedItems(
-                                row.getInt(1),
-                                row.getString(2),
-                                row.getString(3),
-                                row.getString(4),
-                                row.getBoolean(5),
-                                row.getLong(6)));
+                                row.getInt("period_number"),
+                                row.getString("kind"),
+                                row.getString("moved_subject"),
+                                row.getString("moved_place"),
+                                row.getBoolean("by_brand"),
+                                row.getLong("moved_items")));
+    }
+
+    /** The number of entries about items that were recorded from one time until before another. */
+    public long countEntriesBetween(long from, long to) {
+        return Sql.of(
+                        "SELECT COUNT(DISTINCT leaf_index) FROM rm_event WHERE leaf_index >= ? AND leaf_index < ?",
+                        firstLeafAt(from),
+                        firstLeafAt(to))
+                .number(session);
+    }
+
+    /** Newest first. */
+    public List<ItemStep> newestSteps(String ref, int index, int rowsMax) {
+        return Sql.of(
+                        "SELECT IF(captured_at > 0, captured_at, block_time) AS at, act, author, to_party, region FROM rm_event"
+                                + " WHERE ref = ? AND first_index <= ? AND last_index >= ? ORDER BY leaf_index DESC LIMIT ?",
+                        ref,
+                        index,
+                        index,
+                        rowsMax)
+                .list(session, ItemStep.class);
     }
 
     public List<String> leavesOfItem(String ref, int index) {
@@ -79,11 +107,11 @@ public class ItemHistoryQueries {
                 .texts(session);
     }
 
-    public List<Long> leavesAfter(long after, int pageRowsMax) {
+    public List<Long> leavesAfter(long after, int rowsMax) {
         return Sql.of(
                         "SELECT DISTINCT leaf_index FROM rm_event WHERE leaf_index > ? ORDER BY leaf_index LIMIT ?",
                         after,
-                        pageRowsMax)
+                        rowsMax)
                 .list(session, row -> row.getLong("leaf_index"));
     }
 
