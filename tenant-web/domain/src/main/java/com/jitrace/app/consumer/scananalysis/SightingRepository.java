@@ -39,7 +39,7 @@ public record SightingRepository(
             COUNT(DISTINCT ref, IF(guessed AND concern IN ('NONE', 'OUTSIDE'), item_index, NULL)) AS guessed_count,
             COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE', item_index, NULL)) AS guessed_outside,
             COUNT(DISTINCT ref, IF(guessed AND concern = 'OUTSIDE' AND abroad, item_index, NULL)) AS guessed_abroad""";
-    private static final String ITEMS = "COUNT(DISTINCT ref, item_index) AS checked";
+    private static final String ITEMS = "COUNT(DISTINCT ref, item_index)";
 
     /**
      * @param times pairs of item and place
