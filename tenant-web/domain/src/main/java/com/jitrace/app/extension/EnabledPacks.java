@@ -46,7 +46,7 @@ public class EnabledPacks {
         return databases.readOnly(brand, this::of);
     }
 
-    /** @param session of the brand's database */
+    /** Those of the brand whose database is open. */
     public BrandPacks of() {
         return cache.get(
                 CHOSEN,

@@ -7,7 +7,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code pack_choice} in the open database. */
+/** Which packs a brand has switched on, and with which settings. */
 @Dependent
 class PackChoiceRepository {
 

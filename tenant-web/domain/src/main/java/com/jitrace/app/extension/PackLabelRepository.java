@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code pack_label} in the open database. */
+/** The labels of packs' fields, which stay readable when a pack is gone. */
 @Dependent
 class PackLabelRepository {
 
@@ -24,11 +24,11 @@ class PackLabelRepository {
                 .list(session, row -> Map.entry(row.getString("pack"), row.getString("labels")));
     }
 
-    void store(String packDescriptionId, Map<String, String> merged) {
+    void store(String pack, Map<String, String> labels) {
         Sql.of(
                         "REPLACE INTO pack_label (pack, labels) VALUES (?, ?)",
-                        packDescriptionId,
-                        StoredValues.json(merged).toString())
+                        pack,
+                        StoredValues.json(labels).toString())
                 .execute(session);
     }
 }

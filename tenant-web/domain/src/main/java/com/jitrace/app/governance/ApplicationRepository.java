@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code application} in the open database. */
+/** The applications to join the platform, in the control database. */
 @Dependent
 class ApplicationRepository {
 

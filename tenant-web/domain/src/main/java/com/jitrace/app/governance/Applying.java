@@ -75,7 +75,6 @@ public class Applying {
             CurrentUser user,
             ApplicationRepository applicationRepository) {
         this.user = user;
-
         this.team = team;
         this.databases = databases;
         this.organisations = organisations;

@@ -10,23 +10,17 @@ import com.jitrace.chain.entry.Revoke;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
-import org.hibernate.Session;
 
 /** The authorisations in the open database: those on the chain, and the entries that a brand adds to its outbox, whose rows it returns. */
 @Dependent
 class AuthorisationRepository {
-    private final Session session;
     private final Outbox outbox;
     private final ReadModelQueries readModelQueries;
     private final PartnershipRepository partnershipRepository;
 
     @Inject
     AuthorisationRepository(
-            Session session,
-            Outbox outbox,
-            ReadModelQueries readModelQueries,
-            PartnershipRepository partnershipRepository) {
-        this.session = session;
+            Outbox outbox, ReadModelQueries readModelQueries, PartnershipRepository partnershipRepository) {
         this.outbox = outbox;
         this.readModelQueries = readModelQueries;
         this.partnershipRepository = partnershipRepository;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Finds organisations and their parties in the control database. */
 @Dependent
 class GovernanceQueries {
 

@@ -26,7 +26,6 @@ public class JudgingApplications {
 
         this.domains = domains;
         this.applying = applying;
-
         this.admission = admission;
         this.applications = applications;
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code partner_request} in the open database. */
+/** The requests that link a brand with a partner. */
 @Dependent
 class PartnerRequestRepository {
 

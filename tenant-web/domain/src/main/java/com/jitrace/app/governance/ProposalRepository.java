@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** Reads and writes the tables {@code proposal_signature}, {@code proposal} and {@code sent_proposal} in the open database. */
+/** The operators' proposals, their signatures, and which of them were sent to the chain. */
 @Dependent
 class ProposalRepository {
 
@@ -67,14 +67,14 @@ class ProposalRepository {
                 .list();
     }
 
-    List<Proposal> abandonedBrands(long since) {
+    List<Proposal> abandonedBrands(long expiredBefore) {
         return session.createQuery(
                         "from Proposal p where p.kind = :kind and p.state in :unsigned and p.expiresAt < :before",
                         Proposal.class)
                 .setParameter("kind", Proposal.Kind.BRAND)
                 .setParameterList(
                         "unsigned", List.of(Proposal.State.OPEN, Proposal.State.DECLINED, Proposal.State.EXPIRED))
-                .setParameter("before", since)
+                .setParameter("before", expiredBefore)
                 .list();
     }
 

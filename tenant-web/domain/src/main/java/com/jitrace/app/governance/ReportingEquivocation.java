@@ -34,7 +34,6 @@ public class ReportingEquivocation {
             ChainGateway chain, Databases databases, Outbox outbox, CurrentUser user, KeyRepository keyRepository) {
         this.chain = chain;
         this.databases = databases;
-
         this.outbox = outbox;
         this.user = user;
         this.keyRepository = keyRepository;

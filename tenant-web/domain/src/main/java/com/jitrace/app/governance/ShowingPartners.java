@@ -28,7 +28,6 @@ public class ShowingPartners {
     @Inject
     ShowingPartners(Databases databases, CurrentUser user, Clock clock, PartnershipRepository partnershipRepository) {
         this.databases = databases;
-
         this.user = user;
         this.clock = clock;
         this.partnershipRepository = partnershipRepository;

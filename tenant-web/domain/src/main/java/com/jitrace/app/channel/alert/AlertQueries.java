@@ -46,7 +46,7 @@ public class AlertQueries {
                         "a.id",
                         Sql.of(
                                 "alert a WHERE ?",
-                                AlertFactQueries.condition(
+                                AlertRepository.condition(
                                         filter, unitOfWork.user().accountId())),
                         filter.order().columns)
                 .sortable("what", "a.kind")
@@ -60,7 +60,7 @@ public class AlertQueries {
 
     /** At most {@value #ROWS_MAX} alerts, after the first {@code offset}. */
     public List<Alert> list(AlertFilter filter, int offset, int rows) {
-        Sql condition = AlertFactQueries.condition(filter, unitOfWork.user().accountId());
+        Sql condition = AlertRepository.condition(filter, unitOfWork.user().accountId());
         Sql query = Sql.of("? ? LIMIT ? OFFSET ?", condition, orderBy(filter), Math.min(rows, ROWS_MAX), offset);
         return unitOfWork.inTransaction(() -> alertRepository.where(query));
     }
@@ -69,7 +69,7 @@ public class AlertQueries {
         return unitOfWork.inTransaction(() -> alertRepository.find(id));
     }
 
-    public OpenAlerts read() {
+    public OpenAlerts countOpen() {
         return unitOfWork.inTransaction(() -> {
             Map<String, Long> byStrength = Sql.of(
                             "SELECT strength, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY strength")
@@ -80,13 +80,13 @@ public class AlertQueries {
     }
 
     /** The partners that any alert names, by name. */
-    public List<AlertedPartner> all() {
+    public List<AlertedPartner> partners() {
         return unitOfWork.inTransaction(() -> Sql.of(
                         "SELECT party_id, name FROM partner WHERE party_id IN (SELECT partner FROM alert) ORDER BY name")
                 .list(session, row -> new AlertedPartner(row.getString("party_id"), row.getString("name"))));
     }
 
-    static Sql orderBy(AlertFilter filter) {
+    private static Sql orderBy(AlertFilter filter) {
         return Sql.of("ORDER BY " + filter.order().columns);
     }
 }

@@ -88,7 +88,7 @@ public class AlertRepository {
     public List<Long> matching(AlertFilter filter, String account, long openedUntil, int rowsMax) {
         return Sql.of(
                         "SELECT id FROM alert a WHERE ? AND opened_at <= ? ORDER BY id LIMIT ?",
-                        AlertFactQueries.condition(filter, account),
+                        condition(filter, account),
                         openedUntil,
                         rowsMax)
                 .list(session, row -> row.getLong("id"));
@@ -254,22 +254,48 @@ public class AlertRepository {
                 .texts(session);
     }
 
-    List<Long> fadedIds(long now, Duration fadedAfter, int endedAtOnceMax) {
+    List<Long> fadedIds(long now, Duration fadedAfter, int rowsMax) {
         return Sql.of(
                         "SELECT id FROM alert WHERE closed_as = 0 AND strength = ? AND changed_at < ? AND kind IN (?) AND assignee = '' LIMIT ?",
                         Strength.WEAK.rank(),
                         now - fadedAfter.toMillis(),
                         List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()),
-                        endedAtOnceMax)
+                        rowsMax)
                 .list(session, row -> row.getLong("id"));
     }
 
-    public List<Long> lockOpenOfItem(String ref, int first) {
+    public List<Long> lockOpenOfItem(String ref, int index) {
         return Sql.of(
                         "SELECT id FROM alert WHERE ref = ? AND item_index = ? AND closed_as = 0 AND kind IN (?) FOR UPDATE",
                         ref,
-                        first,
+                        index,
                         List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name(), AlertKind.TAG.name()))
                 .list(session, row -> row.getLong("id"));
+    }
+
+    /** On the alert {@code a}; the account is the one that "me" stands for. */
+    static Sql condition(AlertFilter filter, String account) {
+        String anywhere = Sql.containing(filter.text());
+        return Sql.of(filter.open() ? "a.closed_as = 0" : "a.closed_as > 0")
+                .andIf(
+                        filter.kind().isPresent(),
+                        "a.kind = ?",
+                        filter.kind().map(AlertKind::name).orElse(""))
+                .andIf(!filter.partner().isEmpty(), "a.partner = ?", Sql.ascii(filter.partner()))
+                .andIf(
+                        filter.assignee() != AlertFilter.Assignee.ANYONE,
+                        "a.assignee = ?",
+                        filter.assignee() == AlertFilter.Assignee.ME ? account : "")
+                .andIf(
+                        !filter.text().isEmpty(),
+                        "a.product_id IN (SELECT id FROM product WHERE name LIKE ?) OR a.partner IN (SELECT party_id FROM partner WHERE CONCAT(name, ' ', number) LIKE ?)"
+                                + " OR a.kind IN ('TEST_PURCHASE', 'SHOP_VISIT') AND SUBSTRING(a.subject, 34) COLLATE utf8mb4_unicode_ci LIKE ?"
+                                + " OR a.lot COLLATE utf8mb4_unicode_ci LIKE ? OR a.ref = ? OR CONCAT(a.ref, '/', a.item_index) = ?",
+                        anywhere,
+                        anywhere,
+                        anywhere,
+                        anywhere,
+                        Sql.ascii(filter.text()),
+                        Sql.ascii(filter.text()));
     }
 }

@@ -8,13 +8,11 @@ import com.jitrace.app.geo.Regions;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
-import com.jitrace.app.sync.readmodel.RightsQueries;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,8 +27,8 @@ import org.hibernate.Session;
  */
 public record CaseFactQueries(
         AlertRangeQueries alertRangeQueries,
-        Factory caseFactQueriesFactory,
-        ItemLineQueries.Factory itemLineQueriesFactory,
+
+        ItemLineQueries itemLineQueries,
         CityCheckQueries cityCheckQueries,
         TerritoryQueries territoryQueries,
         ItemHistoryQueries itemHistoryQueries,
@@ -74,9 +72,9 @@ public record CaseFactQueries(
                                 CheckPlace.read(row.getString("places")),
                                 row.getString("holder")));
         return new CaseItems(
-                itemLineQueriesFactory
-                        .create(alert.finding().partner(), caseFactQueriesFactory.names())
-                        .of(stretches.stream().limit(STRETCHES_MAX).toList()),
+                itemLineQueries.of(
+                        stretches.stream().limit(STRETCHES_MAX).toList(),
+                        alert.finding().partner()),
                 stretches.size() > STRETCHES_MAX);
     }
 
@@ -139,7 +137,7 @@ public record CaseFactQueries(
         if (!goods.isOneItem()) {
             return List.of();
         }
-        Map<String, String> names = caseFactQueriesFactory.names();
+        Map<String, String> names = itemLineQueries.partyNames();
         return itemHistoryQueries.newestSteps(goods.ref(), goods.index(), STEPS_MAX).stream()
                 .map(step -> new WayStep(
                         step.at(),
@@ -174,7 +172,7 @@ public record CaseFactQueries(
     @Dependent
     public static class Factory {
         private final AlertRangeQueries alertRangeQueries;
-        private final ItemLineQueries.Factory itemLineQueriesFactory;
+        private final ItemLineQueries itemLineQueries;
         private final CityCheckQueries cityCheckQueries;
         private final TerritoryQueries territoryQueries;
         private final Session session;
@@ -183,13 +181,13 @@ public record CaseFactQueries(
         @Inject
         Factory(
                 AlertRangeQueries alertRangeQueries,
-                ItemLineQueries.Factory itemLineQueriesFactory,
+                ItemLineQueries itemLineQueries,
                 CityCheckQueries cityCheckQueries,
                 TerritoryQueries territoryQueries,
                 Session session,
                 ItemHistoryQueries itemHistoryQueries) {
             this.alertRangeQueries = alertRangeQueries;
-            this.itemLineQueriesFactory = itemLineQueriesFactory;
+            this.itemLineQueries = itemLineQueries;
             this.cityCheckQueries = cityCheckQueries;
             this.territoryQueries = territoryQueries;
             this.session = session;
@@ -199,8 +197,7 @@ public record CaseFactQueries(
         public CaseFactQueries create(Alert alert, long now) {
             return new CaseFactQueries(
                     alertRangeQueries,
-                    this,
-                    itemLineQueriesFactory,
+                    itemLineQueries,
                     cityCheckQueries,
                     territoryQueries,
                     itemHistoryQueries,
@@ -218,15 +215,6 @@ public record CaseFactQueries(
                             "SELECT ref, item_index AS first_index, item_index AS last_index FROM item_check_sum WHERE ref = ? AND item_index = ?",
                             ref,
                             index));
-        }
-
-        /** Of the brand and its partners, by party. */
-        Map<String, String> names() {
-            Map<String, String> names = new HashMap<>();
-            Sql.of("SELECT party_id, name FROM partner UNION ?", RightsQueries.licensedBrands())
-                    .list(session, row -> Map.entry(row.getString("party_id"), row.getString("name")))
-                    .forEach(party -> names.put(party.getKey(), party.getValue()));
-            return names;
         }
     }
 }

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.despatch.DespatchRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemPackingQueries;
+import com.jitrace.app.sync.readmodel.RightsQueries;
 import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -19,24 +20,42 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Finds the units and shipments of an alert's items, in the caller's transaction on the brand's database. */
-record ItemLineQueries(
-        DespatchRepository despatchRepository,
-        ItemPackingQueries itemPackingQueries,
-        Session session,
-        String partner,
-        Map<String, String> names) {
+@Dependent
+class ItemLineQueries {
     record Stretch(String ref, int first, int last, List<CheckPlace> places, String holder) {}
 
     private record Packing(String caseNumber, String palletNumber, ItemLine.Shipment shipment) {
         static final Packing NONE = new Packing("", "", ItemLine.Shipment.NONE);
     }
 
-    List<ItemLine> of(List<Stretch> stretches) {
+    private final DespatchRepository despatchRepository;
+    private final ItemPackingQueries itemPackingQueries;
+    private final Session session;
+
+    @Inject
+    ItemLineQueries(DespatchRepository despatchRepository, ItemPackingQueries itemPackingQueries, Session session) {
+        this.despatchRepository = despatchRepository;
+        this.itemPackingQueries = itemPackingQueries;
+        this.session = session;
+    }
+
+    /** The names of the brand and its partners, by party. */
+    Map<String, String> partyNames() {
+        Map<String, String> names = new HashMap<>();
+        Sql.of("SELECT party_id, name FROM partner UNION ?", RightsQueries.licensedBrands())
+                .list(session, row -> Map.entry(row.getString("party_id"), row.getString("name")))
+                .forEach(party -> names.put(party.getKey(), party.getValue()));
+        return names;
+    }
+
+    /** @param partner whom the lines do not name as their holder, or "" */
+    List<ItemLine> of(List<Stretch> stretches, String partner) {
+        Map<String, String> names = partyNames();
         List<ItemLine> lines = new ArrayList<>();
         stretches.stream()
                 .collect(Collectors.groupingBy(stretch -> List.of(stretch.ref(), stretch.holder())))
                 .values()
-                .forEach(ofOneHolder -> lines.addAll(ofBatchAndHolder(ofOneHolder)));
+                .forEach(ofOneHolder -> lines.addAll(ofBatchAndHolder(ofOneHolder, partner, names)));
         lines.sort(Comparator.comparingLong((ItemLine line) -> line.shipment().at())
                 .thenComparing(ItemLine::palletNumber)
                 .thenComparing(ItemLine::caseNumber)
@@ -45,7 +64,7 @@ record ItemLineQueries(
         return lines;
     }
 
-    private List<ItemLine> ofBatchAndHolder(List<Stretch> stretches) {
+    private List<ItemLine> ofBatchAndHolder(List<Stretch> stretches, String partner, Map<String, String> names) {
         String ref = stretches.getFirst().ref();
         String holder = stretches.getFirst().holder();
         int first = stretches.stream().mapToInt(Stretch::first).min().orElseThrow();
@@ -53,7 +72,7 @@ record ItemLineQueries(
         IndexRanges<List<CheckPlace>> wanted = new IndexRanges<>();
         stretches.forEach(
                 stretch -> wanted.put(new IndexRanges.Range<>(stretch.first(), stretch.last(), stretch.places())));
-        IndexRanges<Packing> packings = packings(ref, first, last, holder);
+        IndexRanges<Packing> packings = packings(ref, first, last, holder, names);
         String holderName = holder.equals(partner) ? "" : names.getOrDefault(holder, "");
         List<ItemLine> lines = new ArrayList<>();
         for (IndexRanges.Range<List<CheckPlace>> stretch : wanted.within(first, last)) {
@@ -86,7 +105,7 @@ record ItemLineQueries(
     }
 
     /** The units of the last shipment to the holder, because cases are often opened later; without a shipment, the present ones. */
-    private IndexRanges<Packing> packings(String ref, int first, int last, String holder) {
+    private IndexRanges<Packing> packings(String ref, int first, int last, String holder, Map<String, String> names) {
         IndexRanges<Packing> packings = new IndexRanges<>();
         packings.put(new IndexRanges.Range<>(first, last, Packing.NONE));
         presentPackings(ref, first, last).forEach(packings::put);
@@ -137,24 +156,5 @@ record ItemLineQueries(
                 row.getInt("first_index"),
                 row.getInt("last_index"),
                 new Packing(row.getString("case_number"), row.getString("pallet_number"), shipment));
-    }
-
-    /** Holds what each {@link ItemLineQueries} needs, so that its callers do not. */
-    @Dependent
-    static class Factory {
-        private final DespatchRepository despatchRepository;
-        private final ItemPackingQueries itemPackingQueries;
-        private final Session session;
-
-        @Inject
-        Factory(DespatchRepository despatchRepository, ItemPackingQueries itemPackingQueries, Session session) {
-            this.despatchRepository = despatchRepository;
-            this.itemPackingQueries = itemPackingQueries;
-            this.session = session;
-        }
-
-        ItemLineQueries create(String partner, Map<String, String> names) {
-            return new ItemLineQueries(despatchRepository, itemPackingQueries, session, partner, names);
-        }
     }
 }

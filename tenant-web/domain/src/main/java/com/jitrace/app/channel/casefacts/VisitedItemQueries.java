@@ -15,29 +15,25 @@ public class VisitedItemQueries {
     public static final List<String> EXPORTED_TABLES = List.of("case_item");
 
     private final Session session;
-    private final CaseFactQueries.Factory caseFactQueriesFactory;
-    private final ItemLineQueries.Factory itemLineQueriesFactory;
+    private final ItemLineQueries itemLineQueries;
 
     @Inject
-    VisitedItemQueries(
-            Session session,
-            CaseFactQueries.Factory caseFactQueriesFactory,
-            ItemLineQueries.Factory itemLineQueriesFactory) {
+    VisitedItemQueries(Session session, ItemLineQueries itemLineQueries) {
         this.session = session;
-        this.caseFactQueriesFactory = caseFactQueriesFactory;
-        this.itemLineQueriesFactory = itemLineQueriesFactory;
+        this.itemLineQueries = itemLineQueries;
     }
 
     /** How the item came to its holder. */
     public ItemLine line(CheckedItem item) {
-        return itemLineQueriesFactory
-                .create("", caseFactQueriesFactory.names())
-                .of(List.of(new ItemLineQueries.Stretch(
-                        item.ref(),
-                        item.index(),
-                        item.index(),
-                        List.of(),
-                        item.way().holder())))
+        return itemLineQueries
+                .of(
+                        List.of(new ItemLineQueries.Stretch(
+                                item.ref(),
+                                item.index(),
+                                item.index(),
+                                List.of(),
+                                item.way().holder())),
+                        "")
                 .getFirst();
     }
 

@@ -9,13 +9,23 @@ import java.util.List;
 import java.util.function.Function;
 import org.hibernate.Session;
 
-/** The timeline of one case, in the caller's transaction on the brand's database. */
-public record CaseLogRepository(AlertRepository alertRepository, Session session, long alert) {
+/** The timelines of cases, in the caller's transaction on the brand's database. */
+@Dependent
+public class CaseLogRepository {
     /** A case with so many steps takes only its decision and a pending answer. */
     public static final int ENTRIES_MAX = 200;
 
+    private final AlertRepository alertRepository;
+    private final Session session;
+
+    @Inject
+    CaseLogRepository(AlertRepository alertRepository, Session session) {
+        this.alertRepository = alertRepository;
+        this.session = session;
+    }
+
     /** Returns the entry's number. */
-    public long add(CaseEntry entry) {
+    public long add(long alert, CaseEntry entry) {
         Sql.of(
                         "INSERT INTO case_entry (alert_id, kind, who, subject, words, written_at) VALUES (?)",
                         List.of(alert, entry.step().name(), entry.who(), entry.subject(), entry.words(), entry.at()))
@@ -24,7 +34,7 @@ public record CaseLogRepository(AlertRepository alertRepository, Session session
     }
 
     /** Oldest first. */
-    List<CaseEntry> all() {
+    List<CaseEntry> entriesOf(long alert) {
         return Sql.of(
                         "SELECT kind, who, subject, words, written_at FROM case_entry WHERE alert_id = ? ORDER BY id",
                         alert)
@@ -39,7 +49,7 @@ public record CaseLogRepository(AlertRepository alertRepository, Session session
     }
 
     /** Runs a step on the locked alert, if it exists and has room for it. It must begin the transaction, so that it sees what others have just done. */
-    public CaseOutcome step(Function<Alert, CaseOutcome> work) {
+    public CaseOutcome step(long alert, Function<Alert, CaseOutcome> work) {
         return alertRepository
                 .lock(alert)
                 .map(locked -> Sql.of("SELECT COUNT(*) FROM case_entry WHERE alert_id = ?", alert)
@@ -48,22 +58,5 @@ public record CaseLogRepository(AlertRepository alertRepository, Session session
                         ? work.apply(locked)
                         : CaseOutcome.TOO_MANY_ENTRIES)
                 .orElse(CaseOutcome.NOT_FOUND);
-    }
-
-    /** Holds what each {@link CaseLogRepository} needs, so that its callers do not. */
-    @Dependent
-    public static class Factory {
-        private final AlertRepository alertRepository;
-        private final Session session;
-
-        @Inject
-        Factory(AlertRepository alertRepository, Session session) {
-            this.alertRepository = alertRepository;
-            this.session = session;
-        }
-
-        public CaseLogRepository create(long alert) {
-            return new CaseLogRepository(alertRepository, session, alert);
-        }
     }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the tables {@code case_photo} and {@code case_report} in the open database. */
+/** The reports and photos of cases. */
 @Dependent
 class CaseRepository {
     /** One report of a faulty product says nothing about its code. */

@@ -31,7 +31,7 @@ public class DecidingCases {
     private final Events events;
     private final ReadingCodeChecks codes;
     private final AlertRepository alertRepository;
-    private final CaseLogRepository.Factory caseLogRepositoryFactory;
+    private final CaseLogRepository caseLogRepository;
     private final CheckHistoryRepository checkHistoryRepository;
 
     @Inject
@@ -41,14 +41,14 @@ public class DecidingCases {
             Events events,
             ReadingCodeChecks codes,
             AlertRepository alertRepository,
-            CaseLogRepository.Factory caseLogRepositoryFactory,
+            CaseLogRepository caseLogRepository,
             CheckHistoryRepository checkHistoryRepository) {
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.events = events;
         this.codes = codes;
         this.alertRepository = alertRepository;
-        this.caseLogRepositoryFactory = caseLogRepositoryFactory;
+        this.caseLogRepository = caseLogRepository;
         this.checkHistoryRepository = checkHistoryRepository;
     }
 
@@ -130,9 +130,8 @@ public class DecidingCases {
         if (decision == CaseDecision.CONFIRMED || decision == CaseDecision.COPIED) {
             alertRepository.namePartner(id);
         }
-        caseLogRepositoryFactory
-                .create(id)
-                .add(new CaseEntry(CaseStep.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));
+        caseLogRepository.add(
+                id, new CaseEntry(CaseStep.DECIDED, unitOfWork.user().displayName(), decision.name(), words, now));
         events.publish(new CaseDecided(id, decision.name()));
         log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.CASE_DECIDED, id + " " + decision);
     }

@@ -28,7 +28,7 @@ public class ReadingCases {
     private final Accounts accounts;
     private final AlertRepository alertRepository;
     private final CaseFactQueries.Factory caseFactQueriesFactory;
-    private final CaseLogRepository.Factory caseLogRepositoryFactory;
+    private final CaseLogRepository caseLogRepository;
     private final CaseRepository caseRepository;
     private final ProblemReportRepository problemReportRepository;
     private final CheckHistoryRepository checkHistoryRepository;
@@ -39,7 +39,7 @@ public class ReadingCases {
             Accounts accounts,
             AlertRepository alertRepository,
             CaseFactQueries.Factory caseFactQueriesFactory,
-            CaseLogRepository.Factory caseLogRepositoryFactory,
+            CaseLogRepository caseLogRepository,
             CaseRepository caseRepository,
             ProblemReportRepository problemReportRepository,
             CheckHistoryRepository checkHistoryRepository) {
@@ -47,7 +47,7 @@ public class ReadingCases {
         this.accounts = accounts;
         this.alertRepository = alertRepository;
         this.caseFactQueriesFactory = caseFactQueriesFactory;
-        this.caseLogRepositoryFactory = caseLogRepositoryFactory;
+        this.caseLogRepository = caseLogRepository;
         this.caseRepository = caseRepository;
         this.problemReportRepository = problemReportRepository;
         this.checkHistoryRepository = checkHistoryRepository;
@@ -62,7 +62,7 @@ public class ReadingCases {
             return unitOfWork.inTransaction(() -> new CaseFile(
                     alert,
                     assignee,
-                    caseLogRepositoryFactory.create(id).all(),
+                    caseLogRepository.entriesOf(id),
                     checkHistoryRepository.of(goods.ref(), goods.index(), unitOfWork.now()),
                     caseFactQueriesFactory.create(alert, unitOfWork.now()).way()));
         });

@@ -29,7 +29,7 @@ public class WorkingOnCases {
     private final Accounts accounts;
     private final Events events;
     private final AlertRepository alertRepository;
-    private final CaseLogRepository.Factory caseLogRepositoryFactory;
+    private final CaseLogRepository caseLogRepository;
     private final CaseRepository caseRepository;
 
     @Inject
@@ -38,13 +38,13 @@ public class WorkingOnCases {
             Accounts accounts,
             Events events,
             AlertRepository alertRepository,
-            CaseLogRepository.Factory caseLogRepositoryFactory,
+            CaseLogRepository caseLogRepository,
             CaseRepository caseRepository) {
         this.unitOfWork = unitOfWork;
         this.accounts = accounts;
         this.events = events;
         this.alertRepository = alertRepository;
-        this.caseLogRepositoryFactory = caseLogRepositoryFactory;
+        this.caseLogRepository = caseLogRepository;
         this.caseRepository = caseRepository;
     }
 
@@ -64,28 +64,25 @@ public class WorkingOnCases {
         if (colleague.isEmpty() && !account.isEmpty()) {
             return CaseOutcome.NO_COLLEAGUE;
         }
-        return unitOfWork.inTransaction(() -> caseLogRepositoryFactory
-                .create(id)
-                .step(alert -> {
-                    if (!alert.isOpen()) {
-                        return CaseOutcome.ALREADY_DECIDED;
-                    } else if (!alert.assignee().equals(account)) {
-                        alertRepository.assign(id, account, unitOfWork.now());
-                        if (colleague.isPresent()) {
-                            caseRepository.takeUp(id);
-                        }
-                        long entry = add(
-                                id,
-                                colleague.isPresent() ? CaseStep.ASSIGNED : CaseStep.UNASSIGNED,
-                                colleague.map(SignedIn::displayName).orElse(""),
-                                "");
-                        if (colleague.isPresent()
-                                && !account.equals(unitOfWork.user().accountId())) {
-                            events.publish(new CaseAssigned(id, account, entry));
-                        }
-                    }
-                    return CaseOutcome.DONE;
-                }));
+        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
+            if (!alert.isOpen()) {
+                return CaseOutcome.ALREADY_DECIDED;
+            } else if (!alert.assignee().equals(account)) {
+                alertRepository.assign(id, account, unitOfWork.now());
+                if (colleague.isPresent()) {
+                    caseRepository.takeUp(id);
+                }
+                long entry = add(
+                        id,
+                        colleague.isPresent() ? CaseStep.ASSIGNED : CaseStep.UNASSIGNED,
+                        colleague.map(SignedIn::displayName).orElse(""),
+                        "");
+                if (colleague.isPresent() && !account.equals(unitOfWork.user().accountId())) {
+                    events.publish(new CaseAssigned(id, account, entry));
+                }
+            }
+            return CaseOutcome.DONE;
+        }));
     }
 
     /** Adds a note, which no partner sees. */
@@ -93,12 +90,10 @@ public class WorkingOnCases {
         if (!CaseEntry.areWords(words)) {
             return CaseOutcome.WORDS;
         }
-        return unitOfWork.inTransaction(() -> caseLogRepositoryFactory
-                .create(id)
-                .step(alert -> {
-                    add(id, CaseStep.NOTE, "", words);
-                    return CaseOutcome.DONE;
-                }));
+        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
+            add(id, CaseStep.NOTE, "", words);
+            return CaseOutcome.DONE;
+        }));
     }
 
     /** Keeps only the pixels of an upload. The same photo is added once. Throws {@link com.jitrace.app.limit.Busy} when too many come at once. */
@@ -110,43 +105,38 @@ public class WorkingOnCases {
         }
         byte[] jpeg = photo.get().jpeg();
         String hash = Hash.over(jpeg).hex();
-        return unitOfWork.inTransaction(() -> caseLogRepositoryFactory
-                .create(id)
-                .step(alert -> {
-                    List<String> stored = caseRepository.photoHashes(id);
-                    if (stored.contains(hash)) {
-                        return CaseOutcome.DONE;
-                    } else if (stored.size() >= PHOTOS_MAX) {
-                        return CaseOutcome.TOO_MANY_PHOTOS;
-                    }
-                    caseRepository.insertPhoto(id, hash, jpeg, unitOfWork.now());
-                    add(id, CaseStep.PHOTO, hash, caption);
-                    return CaseOutcome.DONE;
-                }));
+        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
+            List<String> stored = caseRepository.photoHashes(id);
+            if (stored.contains(hash)) {
+                return CaseOutcome.DONE;
+            } else if (stored.size() >= PHOTOS_MAX) {
+                return CaseOutcome.TOO_MANY_PHOTOS;
+            }
+            caseRepository.insertPhoto(id, hash, jpeg, unitOfWork.now());
+            add(id, CaseStep.PHOTO, hash, caption);
+            return CaseOutcome.DONE;
+        }));
     }
 
     /** @param report the id or the reference of a consumer's report */
     public CaseOutcome attach(long id, String report) {
         String named = AsciiColumn.searchValue(report.strip());
-        return unitOfWork.inTransaction(() -> caseLogRepositoryFactory
-                .create(id)
-                .step(alert -> {
-                    List<ProblemReport> found = caseRepository.findReports(named);
-                    if (found.isEmpty()) {
-                        return CaseOutcome.NO_REPORT;
-                    }
-                    String reportId = found.getFirst().id();
-                    if (!caseRepository.hasReport(id, reportId)) {
-                        caseRepository.attachReport(id, reportId);
-                        add(id, CaseStep.REPORT, found.getFirst().reference(), "");
-                    }
-                    return CaseOutcome.DONE;
-                }));
+        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
+            List<ProblemReport> found = caseRepository.findReports(named);
+            if (found.isEmpty()) {
+                return CaseOutcome.NO_REPORT;
+            }
+            String reportId = found.getFirst().id();
+            if (!caseRepository.hasReport(id, reportId)) {
+                caseRepository.attachReport(id, reportId);
+                add(id, CaseStep.REPORT, found.getFirst().reference(), "");
+            }
+            return CaseOutcome.DONE;
+        }));
     }
 
     private long add(long id, CaseStep step, String subject, String words) {
-        return caseLogRepositoryFactory
-                .create(id)
-                .add(new CaseEntry(step, unitOfWork.user().displayName(), subject, words, unitOfWork.now()));
+        return caseLogRepository.add(
+                id, new CaseEntry(step, unitOfWork.user().displayName(), subject, words, unitOfWork.now()));
     }
 }

@@ -31,7 +31,7 @@ public class ChoosingThresholds {
     private final Diversions.Factory diversionsFactory;
     private final AlertThresholdRepository alertThresholdRepository;
     private final DestinationQueries.Factory destinationQueriesFactory;
-    private final ScoreReplayQueries.Factory scoreReplayQueriesFactory;
+    private final ScoreReplayQueries scoreReplayQueries;
     private final StockQueries stockQueries;
 
     @Inject
@@ -42,7 +42,7 @@ public class ChoosingThresholds {
             Diversions.Factory diversionsFactory,
             AlertThresholdRepository alertThresholdRepository,
             DestinationQueries.Factory destinationQueriesFactory,
-            ScoreReplayQueries.Factory scoreReplayQueriesFactory,
+            ScoreReplayQueries scoreReplayQueries,
             StockQueries stockQueries) {
         this.unitOfWork = unitOfWork;
         this.log = log;
@@ -50,7 +50,7 @@ public class ChoosingThresholds {
         this.diversionsFactory = diversionsFactory;
         this.alertThresholdRepository = alertThresholdRepository;
         this.destinationQueriesFactory = destinationQueriesFactory;
-        this.scoreReplayQueriesFactory = scoreReplayQueriesFactory;
+        this.scoreReplayQueries = scoreReplayQueries;
         this.stockQueries = stockQueries;
     }
 
@@ -68,7 +68,7 @@ public class ChoosingThresholds {
                     detectionQueries,
                     diversionsFactory,
                     destinationQueriesFactory,
-                    scoreReplayQueriesFactory,
+                    scoreReplayQueries,
                     stockQueries,
                     thresholds,
                     today));

@@ -8,7 +8,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code refused_attempt} in the open database. */
+/** The goods that partners tried to record although they were not theirs. */
 @Dependent
 class RefusedAttemptRepository {
     record Attempt(Pieces.Stretch items, String place, String holder) {}

@@ -46,12 +46,12 @@ public record ThresholdDryRun(
             DetectionQueries detectionQueries,
             Diversions.Factory diversionsFactory,
             DestinationQueries.Factory destinationQueriesFactory,
-            ScoreReplayQueries.Factory scoreReplayQueriesFactory,
+            ScoreReplayQueries scoreReplayQueries,
             StockQueries stockQueries,
             Thresholds thresholds,
             long today) {
         Peaks peaks = new Peaks();
-        scoreReplayQueriesFactory.create(thresholds).each(today - DAYS, peaks::add);
+        scoreReplayQueries.forEachPeak(thresholds, today - DAYS, peaks::add);
         long items = stockQueries.itemsInTrade();
         return new ThresholdDryRun(
                 items,

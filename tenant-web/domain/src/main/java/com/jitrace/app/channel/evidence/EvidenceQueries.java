@@ -8,7 +8,7 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/** What this package reads from the tables of others. */
+/** Reads the reports that a person has chosen as evidence. */
 @Dependent
 class EvidenceQueries {
 

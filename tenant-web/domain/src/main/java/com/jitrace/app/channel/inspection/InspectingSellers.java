@@ -54,7 +54,7 @@ public class InspectingSellers {
     private final RaisingAlerts raising;
     private final AlertRepository alertRepository;
     private final VisitedItemQueries visitedItemQueries;
-    private final CaseLogRepository.Factory caseLogRepositoryFactory;
+    private final CaseLogRepository caseLogRepository;
 
     @Inject
     InspectingSellers(
@@ -64,14 +64,14 @@ public class InspectingSellers {
             RaisingAlerts raising,
             AlertRepository alertRepository,
             VisitedItemQueries visitedItemQueries,
-            CaseLogRepository.Factory caseLogRepositoryFactory) {
+            CaseLogRepository caseLogRepository) {
         this.unitOfWork = unitOfWork;
         this.verifying = verifying;
         this.codeLookup = codeLookup;
         this.raising = raising;
         this.alertRepository = alertRepository;
         this.visitedItemQueries = visitedItemQueries;
-        this.caseLogRepositoryFactory = caseLogRepositoryFactory;
+        this.caseLogRepository = caseLogRepository;
     }
 
     /**
@@ -133,9 +133,9 @@ public class InspectingSellers {
             items(shelf.values().stream().filter(one -> visit.bought() || one.isSuspect()))
                     .forEach(item -> alertRepository.addCode(id, item.ref(), item.index()));
             if (!visit.words().isEmpty()) {
-                caseLogRepositoryFactory
-                        .create(id)
-                        .add(new CaseEntry(
+                caseLogRepository.add(
+                        id,
+                        new CaseEntry(
                                 CaseStep.NOTE, unitOfWork.user().displayName(), "", visit.words(), unitOfWork.now()));
             }
             return id;

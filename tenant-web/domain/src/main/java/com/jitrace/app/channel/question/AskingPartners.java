@@ -40,7 +40,7 @@ public class AskingPartners {
     private final Partnerships partnerships;
     private final AlertRepository alertRepository;
     private final CaseFactQueries.Factory caseFactQueriesFactory;
-    private final CaseLogRepository.Factory caseLogRepositoryFactory;
+    private final CaseLogRepository caseLogRepository;
     private final CaseQuestionRepository caseQuestionRepository;
 
     @Inject
@@ -52,7 +52,7 @@ public class AskingPartners {
             Partnerships partnerships,
             AlertRepository alertRepository,
             CaseFactQueries.Factory caseFactQueriesFactory,
-            CaseLogRepository.Factory caseLogRepositoryFactory,
+            CaseLogRepository caseLogRepository,
             CaseQuestionRepository caseQuestionRepository) {
         this.partnerships = partnerships;
         this.unitOfWork = unitOfWork;
@@ -61,7 +61,7 @@ public class AskingPartners {
         this.events = events;
         this.alertRepository = alertRepository;
         this.caseFactQueriesFactory = caseFactQueriesFactory;
-        this.caseLogRepositoryFactory = caseLogRepositoryFactory;
+        this.caseLogRepository = caseLogRepository;
         this.caseQuestionRepository = caseQuestionRepository;
     }
 
@@ -77,32 +77,29 @@ public class AskingPartners {
         }
         SignedIn who = unitOfWork.user();
         String party = known.get().finding().partner();
-        return unitOfWork.inTransaction(() -> caseLogRepositoryFactory
-                .create(id)
-                .step(alert -> {
-                    if (!alert.finding().partner().equals(party)) {
-                        return CaseOutcome.NOBODY_TO_ASK;
-                    } else if (caseQuestionRepository.hasUnanswered(id)) {
-                        return CaseOutcome.QUESTION_PENDING;
-                    }
-                    BrandQuestion question = new BrandQuestion(
-                            unitOfWork.newId(),
-                            party,
-                            who.organisationName(),
-                            withItems ? goods(alert) : BrandQuestion.AskedGoods.NONE,
-                            words.strip(),
-                            unitOfWork.now(),
-                            "",
-                            0);
-                    alertRepository.namePartner(id);
-                    caseQuestionRepository.add(question, id, who.accountId());
-                    caseLogRepositoryFactory
-                            .create(id)
-                            .add(new CaseEntry(
-                                    CaseStep.ASKED, who.displayName(), partnerName(alert), words, question.askedAt()));
-                    events.publish(new PartnerAsked(question.id(), id));
-                    return CaseOutcome.DONE;
-                }));
+        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
+            if (!alert.finding().partner().equals(party)) {
+                return CaseOutcome.NOBODY_TO_ASK;
+            } else if (caseQuestionRepository.hasUnanswered(id)) {
+                return CaseOutcome.QUESTION_PENDING;
+            }
+            BrandQuestion question = new BrandQuestion(
+                    unitOfWork.newId(),
+                    party,
+                    who.organisationName(),
+                    withItems ? goods(alert) : BrandQuestion.AskedGoods.NONE,
+                    words.strip(),
+                    unitOfWork.now(),
+                    "",
+                    0);
+            alertRepository.namePartner(id);
+            caseQuestionRepository.add(question, id, who.accountId());
+            caseLogRepository.add(
+                    id,
+                    new CaseEntry(CaseStep.ASKED, who.displayName(), partnerName(alert), words, question.askedAt()));
+            events.publish(new PartnerAsked(question.id(), id));
+            return CaseOutcome.DONE;
+        }));
     }
 
     /** Asking takes a case up, so it reaches a partner that the alert withholds too. */

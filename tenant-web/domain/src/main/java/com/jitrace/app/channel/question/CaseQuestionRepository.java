@@ -133,17 +133,17 @@ class CaseQuestionRepository {
                 .findFirst();
     }
 
-    boolean hasUnanswered(long id) {
-        return Sql.of("SELECT COUNT(*) FROM case_question WHERE alert_id = ? AND answered_at = 0", id)
+    boolean hasUnanswered(long alert) {
+        return Sql.of("SELECT COUNT(*) FROM case_question WHERE alert_id = ? AND answered_at = 0", alert)
                         .number(session)
                 > 0;
     }
 
-    List<Asker> askers(String brandQuestionId, String party) {
+    List<Asker> askers(String id, String party) {
         return Sql.of(
                         "SELECT a.id, IF(a.assignee = '', q.asked_by, a.assignee) AS account, p.name FROM case_question q JOIN alert a ON a.id = q.alert_id"
                                 + " JOIN partner p ON p.party_id = q.party WHERE q.id = ? AND q.party = ?",
-                        brandQuestionId,
+                        id,
                         party)
                 .list(session, row -> new Asker(row.getLong("id"), row.getString("account"), row.getString("name")));
     }

@@ -25,7 +25,7 @@ class CopyingQuestions implements Subscriber {
     private final Databases databases;
     private final Organisations organisations;
     private final Notifying notifying;
-    private final CaseLogRepository.Factory caseLogRepositoryFactory;
+    private final CaseLogRepository caseLogRepository;
     private final CaseQuestionRepository caseQuestionRepository;
 
     @Inject
@@ -33,12 +33,12 @@ class CopyingQuestions implements Subscriber {
             Databases databases,
             Organisations organisations,
             Notifying notifying,
-            CaseLogRepository.Factory caseLogRepositoryFactory,
+            CaseLogRepository caseLogRepository,
             CaseQuestionRepository caseQuestionRepository) {
         this.databases = databases;
         this.organisations = organisations;
         this.notifying = notifying;
-        this.caseLogRepositoryFactory = caseLogRepositoryFactory;
+        this.caseLogRepository = caseLogRepository;
         this.caseQuestionRepository = caseQuestionRepository;
     }
 
@@ -95,9 +95,9 @@ class CopyingQuestions implements Subscriber {
                             caseQuestionRepository.askers(question.id(), question.party());
                     for (CaseQuestionRepository.Asker asker : askers) {
                         if (caseQuestionRepository.answer(question.id(), question.answer(), question.answeredAt())) {
-                            caseLogRepositoryFactory
-                                    .create(asker.alert())
-                                    .add(new CaseEntry(
+                            caseLogRepository.add(
+                                    asker.alert(),
+                                    new CaseEntry(
                                             CaseStep.ANSWERED,
                                             asker.partner(),
                                             "",

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code restore_gap} in the open database. */
+/** What each restore from a backup may have lost. */
 @Dependent
 public class RestoreGapRepository {
 

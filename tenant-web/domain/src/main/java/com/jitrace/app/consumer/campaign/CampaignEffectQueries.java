@@ -13,7 +13,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Reads a campaign's effect from the sums of checks and from the read model. */
 @Dependent
@@ -21,14 +20,11 @@ class CampaignEffectQueries {
     /** Both periods must fit into the time for which checks are kept. */
     static final int DAYS_MAX = 90;
 
-    private final Session session;
     private final ScannedItemQueries scannedItemQueries;
     private final ReleasedItemQueries releasedItemQueries;
 
     @Inject
-    CampaignEffectQueries(
-            Session session, ScannedItemQueries scannedItemQueries, ReleasedItemQueries releasedItemQueries) {
-        this.session = session;
+    CampaignEffectQueries(ScannedItemQueries scannedItemQueries, ReleasedItemQueries releasedItemQueries) {
         this.scannedItemQueries = scannedItemQueries;
         this.releasedItemQueries = releasedItemQueries;
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code owner_certificate} in the open database. */
+/** The hashes of the certificates that owners were given. */
 @Dependent
 class OwnerCertificateRepository {
 

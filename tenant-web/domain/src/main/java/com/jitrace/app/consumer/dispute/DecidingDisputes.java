@@ -39,7 +39,7 @@ public class DecidingDisputes {
     private final ChainRules rules;
     private final CodeLookup codeLookup;
     private final OwnerDisputeRepository ownerDisputeRepository;
-    private final ClaimRightRepository.Factory claimRightRepositoryFactory;
+    private final ClaimRightRepository claimRightRepository;
     private final OwnershipQueries ownershipQueries;
 
     @Inject
@@ -50,7 +50,7 @@ public class DecidingDisputes {
             ChainRules rules,
             CodeLookup codeLookup,
             OwnerDisputeRepository ownerDisputeRepository,
-            ClaimRightRepository.Factory claimRightRepositoryFactory,
+            ClaimRightRepository claimRightRepository,
             OwnershipQueries ownershipQueries) {
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
@@ -58,7 +58,7 @@ public class DecidingDisputes {
         this.relay = relay;
         this.rules = rules;
         this.ownerDisputeRepository = ownerDisputeRepository;
-        this.claimRightRepositoryFactory = claimRightRepositoryFactory;
+        this.claimRightRepository = claimRightRepository;
         this.ownershipQueries = ownershipQueries;
     }
 
@@ -131,7 +131,7 @@ public class DecidingDisputes {
             case VOID -> announce(file, Dispute.Kind.VOID);
             case UPHOLD -> announce(file, Dispute.Kind.UPHOLD);
             case ACCEPT -> {
-                claimRightRepositoryFactory.create(file.item()).grant(dispute.buyerKey());
+                claimRightRepository.grant(file.item(), dispute.buyerKey());
                 ownerDisputeRepository.close(dispute, DisputeCase.Outcome.ACCEPTED);
             }
             case DECLINE -> ownerDisputeRepository.close(dispute, DisputeCase.Outcome.DECLINED);

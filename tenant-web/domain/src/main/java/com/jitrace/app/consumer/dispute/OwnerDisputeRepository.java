@@ -15,12 +15,12 @@ import org.hibernate.Session;
 class OwnerDisputeRepository {
 
     private final Session session;
-    private final ClaimRightRepository.Factory claimRightRepositoryFactory;
+    private final ClaimRightRepository claimRightRepository;
 
     @Inject
-    OwnerDisputeRepository(Session session, ClaimRightRepository.Factory claimRightRepositoryFactory) {
+    OwnerDisputeRepository(Session session, ClaimRightRepository claimRightRepository) {
         this.session = session;
-        this.claimRightRepositoryFactory = claimRightRepositoryFactory;
+        this.claimRightRepository = claimRightRepository;
     }
 
     private List<DisputeCase> where(Sql condition) {
@@ -51,7 +51,7 @@ class OwnerDisputeRepository {
                         "REPLACE INTO owner_dispute (id, item, buyer_key, buyer_words, opened_at, decision) VALUES (?, 'OPEN')",
                         List.of(id, item.id(), buyerKey, words, item.now()))
                 .execute(session);
-        claimRightRepositoryFactory.create(item).noteCodeKnown();
+        claimRightRepository.noteCodeKnown(item);
     }
 
     void close(DisputeCase disputeCase, DisputeCase.Outcome outcome) {
@@ -66,8 +66,7 @@ class OwnerDisputeRepository {
     Optional<DisputeCase.Outcome> outcome(OwnableItem item, String key) {
         return where(DisputeQueries.ofBuyer(item, key)).stream()
                 .map(DisputeCase::decision)
-                .filter(outcome -> outcome != DisputeCase.Outcome.ACCEPTED
-                        || claimRightRepositoryFactory.create(item).isGranted(key))
+                .filter(outcome -> outcome != DisputeCase.Outcome.ACCEPTED || claimRightRepository.isGranted(item, key))
                 .findFirst();
     }
 

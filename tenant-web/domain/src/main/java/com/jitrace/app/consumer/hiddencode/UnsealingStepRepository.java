@@ -14,19 +14,16 @@ import com.jitrace.chain.entry.Place;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Puts the steps about a seal into the outbox of the open database. They wait there while the chain stands still. */
 @Dependent
 class UnsealingStepRepository {
 
-    private final Session session;
     private final Outbox outbox;
     private final Commitments commitments;
 
     @Inject
-    UnsealingStepRepository(Session session, Outbox outbox, Commitments commitments) {
-        this.session = session;
+    UnsealingStepRepository(Outbox outbox, Commitments commitments) {
         this.outbox = outbox;
         this.commitments = commitments;
     }

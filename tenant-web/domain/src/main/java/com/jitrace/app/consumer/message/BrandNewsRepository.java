@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code brand_news} in the open database. */
+/** The news that a brand has sent to owners. */
 @Dependent
 class BrandNewsRepository {
     private static final int LISTED_MAX = 20;
@@ -34,8 +34,8 @@ class BrandNewsRepository {
                                 row.getLong("sent_at")));
     }
 
-    Optional<BrandNews> find(String name) {
-        return newest(Sql.of("id = ?", name)).stream().findFirst();
+    Optional<BrandNews> find(String id) {
+        return newest(Sql.of("id = ?", id)).stream().findFirst();
     }
 
     List<BrandNews> newest() {

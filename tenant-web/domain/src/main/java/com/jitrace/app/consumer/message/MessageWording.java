@@ -40,7 +40,6 @@ class MessageWording {
             BrandNewsRepository brandNewsRepository,
             ProductRepository productRepository) {
         this.readModelQueries = readModelQueries;
-
         this.documentRepository = documentRepository;
         this.organisations = organisations;
         this.databases = databases;

@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** The queue of messages, in the caller's transaction on a brand's database. */
-record OwnerMessageRepository(OwnerContactRepository ownerContactRepository, Session session, long now) {
+@Dependent
+class OwnerMessageRepository {
     static final Duration TRIED_FOR = Duration.ofDays(14);
 
     /** Letters enter the installation's mail queue at this pace, so that a password link does not wait behind a whole recall. */
@@ -40,8 +41,17 @@ record OwnerMessageRepository(OwnerContactRepository ownerContactRepository, Ses
 
     private record Row(long id, Topic topic, long contact) {}
 
+    private final OwnerContactRepository ownerContactRepository;
+    private final Session session;
+
+    @Inject
+    OwnerMessageRepository(OwnerContactRepository ownerContactRepository, Session session) {
+        this.ownerContactRepository = ownerContactRepository;
+        this.session = session;
+    }
+
     /** Leaves out those that have this topic already. */
-    void add(Topic topic, List<Target> audience) {
+    void add(Topic topic, List<Target> audience, long now) {
         Map<String, Integer> letters = new HashMap<>();
         List<List<Object>> rows = new ArrayList<>();
         for (Target target : audience) {
@@ -71,8 +81,8 @@ record OwnerMessageRepository(OwnerContactRepository ownerContactRepository, Ses
     }
 
     /** Takes some due messages away from other web nodes for a while, and ends those that their owner no longer wants. */
-    List<DueMessage> take() {
-        Set<Row> rows = new LinkedHashSet<>(due(Sql.of("ORDER BY due_at LIMIT ?", ROUND_ROWS_MAX)));
+    List<DueMessage> take(long now) {
+        Set<Row> rows = new LinkedHashSet<>(due(now, Sql.of("ORDER BY due_at LIMIT ?", ROUND_ROWS_MAX)));
         if (rows.isEmpty()) {
             return List.of();
         }
@@ -82,7 +92,7 @@ record OwnerMessageRepository(OwnerContactRepository ownerContactRepository, Ses
                 .texts(session);
         Map<Long, Contact> contacts = ownerContactRepository.ofRecipients(recipients).stream()
                 .collect(Collectors.toMap(Contact::id, contact -> contact));
-        rows.addAll(due(Sql.of("AND contact_id IN (?)", contacts.keySet())));
+        rows.addAll(due(now, Sql.of("AND contact_id IN (?)", contacts.keySet())));
         change(rows.stream().map(Row::id).toList(), Sql.of("due_at = ?", WorkKind.OWNER_MESSAGES.leaseEnd(now)));
 
         Map<List<Object>, DueMessage> messages = new LinkedHashMap<>();
@@ -103,7 +113,7 @@ record OwnerMessageRepository(OwnerContactRepository ownerContactRepository, Ses
         return List.copyOf(messages.values());
     }
 
-    private List<Row> due(Sql rest) {
+    private List<Row> due(long now, Sql rest) {
         return Sql.of(
                         "SELECT id, kind, topic, contact_id FROM owner_message WHERE state = 'WAITING' AND due_at <= ? ? FOR UPDATE",
                         now,
@@ -121,7 +131,7 @@ record OwnerMessageRepository(OwnerContactRepository ownerContactRepository, Ses
     }
 
     /** A message pauses for as long as it has waited, so the pauses double. */
-    void tryLater(List<DueMessage> messages) {
+    void tryLater(List<DueMessage> messages, long now) {
         change(
                 rowsOf(messages),
                 Sql.of(
@@ -141,23 +151,6 @@ record OwnerMessageRepository(OwnerContactRepository ownerContactRepository, Ses
         if (!ids.isEmpty()) {
             Sql.of("UPDATE owner_message SET ? WHERE id IN (?)", assignments, ids)
                     .execute(session);
-        }
-    }
-
-    /** Holds what each {@link OwnerMessageRepository} needs, so that its callers do not. */
-    @Dependent
-    static class Factory {
-        private final OwnerContactRepository ownerContactRepository;
-        private final Session session;
-
-        @Inject
-        Factory(OwnerContactRepository ownerContactRepository, Session session) {
-            this.ownerContactRepository = ownerContactRepository;
-            this.session = session;
-        }
-
-        OwnerMessageRepository create(long now) {
-            return new OwnerMessageRepository(ownerContactRepository, session, now);
         }
     }
 }

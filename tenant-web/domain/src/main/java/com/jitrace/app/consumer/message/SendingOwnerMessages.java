@@ -28,7 +28,7 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
     private final Clock clock;
     private final WorkRunner runner;
     private final OwnerContactRepository ownerContactRepository;
-    private final OwnerMessageRepository.Factory ownerMessageRepositoryFactory;
+    private final OwnerMessageRepository ownerMessageRepository;
 
     @Inject
     SendingOwnerMessages(
@@ -39,7 +39,7 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
             Clock clock,
             WorkRunner runner,
             OwnerContactRepository ownerContactRepository,
-            OwnerMessageRepository.Factory ownerMessageRepositoryFactory) {
+            OwnerMessageRepository ownerMessageRepository) {
         this.databases = databases;
         this.wording = wording;
         this.push = push;
@@ -47,7 +47,7 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
         this.clock = clock;
         this.runner = runner;
         this.ownerContactRepository = ownerContactRepository;
-        this.ownerMessageRepositoryFactory = ownerMessageRepositoryFactory;
+        this.ownerMessageRepository = ownerMessageRepository;
     }
 
     @Override
@@ -57,7 +57,7 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
 
     @Override
     public Schedule schedule(OrganisationId brand) {
-        return look -> ownerMessageRepositoryFactory.create(look.now()).firstDueAt();
+        return look -> ownerMessageRepository.firstDueAt();
     }
 
     @Override
@@ -68,7 +68,7 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
     /** Queues messages in the caller's transaction, and begins to send after its commit. */
     void add(Topic topic, List<OwnerMessageRepository.Target> audience) {
         if (!audience.isEmpty()) {
-            rows().add(topic, audience);
+            ownerMessageRepository.add(topic, audience, clock.millis());
             runner.wakeAfterCommit(kind());
         }
     }
@@ -76,7 +76,7 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
     @Override
     public NextTurn takeTurn(Turn turn) {
         OrganisationId brand = turn.organisation();
-        List<DueMessage> due = databases.inTransaction(brand, () -> rows().take());
+        List<DueMessage> due = databases.inTransaction(brand, () -> ownerMessageRepository.take(clock.millis()));
         List<WordedMessage> worded = wording.word(brand, due);
         List<WordedMessage> letters = mail.isOpen() ? by(Contact.Medium.MAIL, worded) : List.of();
         if (!letters.isEmpty()) {
@@ -84,14 +84,17 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
         }
         Map<PushOutcome, List<DueMessage>> pushed = push(by(Contact.Medium.PUSH, worded));
         boolean more = databases.inTransaction(brand, () -> {
-            OwnerMessageRepository rows = rows();
+            long now = clock.millis();
             // also those without words: a recall is missing for a while when the read model is rebuilt
-            rows.tryLater(due);
-            rows.end(letters.stream().map(WordedMessage::due).toList(), OwnerMessageRepository.State.MAILED);
-            rows.end(pushed.getOrDefault(PushOutcome.ACCEPTED, List.of()), OwnerMessageRepository.State.PUSHED);
-            rows.end(pushed.getOrDefault(PushOutcome.REFUSED, List.of()), OwnerMessageRepository.State.FAILED);
+            ownerMessageRepository.tryLater(due, now);
+            ownerMessageRepository.end(
+                    letters.stream().map(WordedMessage::due).toList(), OwnerMessageRepository.State.MAILED);
+            ownerMessageRepository.end(
+                    pushed.getOrDefault(PushOutcome.ACCEPTED, List.of()), OwnerMessageRepository.State.PUSHED);
+            ownerMessageRepository.end(
+                    pushed.getOrDefault(PushOutcome.REFUSED, List.of()), OwnerMessageRepository.State.FAILED);
             eraseGone(pushed.getOrDefault(PushOutcome.GONE, List.of()));
-            return rows.firstDueAt() <= rows.now();
+            return ownerMessageRepository.firstDueAt() <= now;
         });
         return NextTurn.atOnceIf(more);
     }
@@ -107,7 +110,7 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
 
     private void eraseGone(List<DueMessage> gone) {
         if (!gone.isEmpty()) {
-            rows().end(gone, OwnerMessageRepository.State.FAILED);
+            ownerMessageRepository.end(gone, OwnerMessageRepository.State.FAILED);
             ownerContactRepository.eraseRecipients(
                     gone.stream().map(message -> message.to().recipient()).toList());
         }
@@ -117,9 +120,5 @@ public class SendingOwnerMessages implements BackgroundWork, Chore {
         return messages.stream()
                 .filter(message -> message.due().to().medium() == medium)
                 .toList();
-    }
-
-    private OwnerMessageRepository rows() {
-        return ownerMessageRepositoryFactory.create(clock.millis());
     }
 }

@@ -34,7 +34,7 @@ public class ClaimingItems {
     private final CodeLookup codes;
     private final Commitments commitments;
     private final Events events;
-    private final ClaimRightRepository.Factory claimRightRepositoryFactory;
+    private final ClaimRightRepository claimRightRepository;
     private final CheckHistoryRepository checkHistoryRepository;
     private final ArrivalQueries.Factory arrivalQueriesFactory;
 
@@ -44,14 +44,14 @@ public class ClaimingItems {
             CodeLookup codes,
             Commitments commitments,
             Events events,
-            ClaimRightRepository.Factory claimRightRepositoryFactory,
+            ClaimRightRepository claimRightRepository,
             CheckHistoryRepository checkHistoryRepository,
             ArrivalQueries.Factory arrivalQueriesFactory) {
         this.relay = relay;
         this.codes = codes;
         this.commitments = commitments;
         this.events = events;
-        this.claimRightRepositoryFactory = claimRightRepositoryFactory;
+        this.claimRightRepository = claimRightRepository;
         this.checkHistoryRepository = checkHistoryRepository;
         this.arrivalQueriesFactory = arrivalQueriesFactory;
     }
@@ -116,8 +116,7 @@ public class ClaimingItems {
 
     /** A registration that contradicts the record stays off the chain, so that the item on record can still be shipped and sold. */
     private Optional<OwnerRefusal> refusal(OwnableItem item, String secret, String key, Optional<Purchase> buyersWord) {
-        ClaimRightRepository rights = claimRightRepositoryFactory.create(item);
-        if (rights.isGranted(key) || rights.isReceipt(secret)) {
+        if (claimRightRepository.isGranted(item, key) || claimRightRepository.isReceipt(item, secret)) {
             return Optional.empty();
         } else if (RECEIPT_CODE.matcher(secret).matches()) {
             return Optional.of(OwnerRefusal.RECEIPT_ENDED);
@@ -130,10 +129,10 @@ public class ClaimingItems {
         if (contradiction
                 .filter(far -> far.missing() || isPlaceKnown(item.checked().way()))
                 .isPresent()) {
-            rights.noteCodeKnown();
+            claimRightRepository.noteCodeKnown(item);
             return Optional.of(OwnerRefusal.CONTRADICTS_RECORD);
         }
-        Optional<OwnerRefusal> refusal = rights.againstHiddenCode();
+        Optional<OwnerRefusal> refusal = againstHiddenCode(item);
         if (refusal.isEmpty() && contradiction.isEmpty()) {
             RegisteredAfterFarCheck.of(
                             item,
@@ -142,6 +141,16 @@ public class ClaimingItems {
                     .ifPresent(registered -> events.publish(registered));
         }
         return refusal;
+    }
+
+    /** Why the right hidden code is not enough. */
+    private Optional<OwnerRefusal> againstHiddenCode(OwnableItem item) {
+        if (claimRightRepository.needsReceipt(item)) {
+            return Optional.of(OwnerRefusal.RECEIPT_NEEDED);
+        }
+        return item.verdict().isHiddenCodeKnown() || claimRightRepository.isCodeKnown(item)
+                ? Optional.of(OwnerRefusal.CODE_KNOWN)
+                : Optional.empty();
     }
 
     /** A brand without markets, or a partner that records nothing, may have sent the item anywhere. Distance then only alerts the brand. */
@@ -155,7 +164,7 @@ public class ClaimingItems {
         if (item.verdict().state() == State.NOT_RELEASED
                 && checkHiddenCode(item, typed) instanceof OwnerAnswer.Granted) {
             relay.alone(item, () -> {
-                claimRightRepositoryFactory.create(item).noteCodeKnown();
+                claimRightRepository.noteCodeKnown(item);
                 events.publish(new RegisteredUnreleased(
                         item.issued().ref(),
                         item.issued().index(),

@@ -21,7 +21,6 @@ public class ErasingOwnerWords {
     @Inject
     ErasingOwnerWords(OwnerRelay relay, OwnerLinkRepository ownerLinkRepository, OpeningRepository openingRepository) {
         this.relay = relay;
-
         this.ownerLinkRepository = ownerLinkRepository;
         this.openingRepository = openingRepository;
     }

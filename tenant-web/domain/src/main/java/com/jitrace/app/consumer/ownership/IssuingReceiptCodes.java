@@ -31,7 +31,7 @@ public class IssuingReceiptCodes {
     private final Organisations organisations;
     private final BaseUrl base;
     private final CodeLookup codeLookup;
-    private final ClaimRightRepository.Factory claimRightRepositoryFactory;
+    private final ClaimRightRepository claimRightRepository;
 
     @Inject
     IssuingReceiptCodes(
@@ -41,14 +41,14 @@ public class IssuingReceiptCodes {
             Organisations organisations,
             BaseUrl base,
             CodeLookup codeLookup,
-            ClaimRightRepository.Factory claimRightRepositoryFactory) {
+            ClaimRightRepository claimRightRepository) {
         this.codeLookup = codeLookup;
         this.unitOfWork = unitOfWork;
         this.items = items;
         this.relay = relay;
         this.organisations = organisations;
         this.base = base;
-        this.claimRightRepositoryFactory = claimRightRepositoryFactory;
+        this.claimRightRepository = claimRightRepository;
     }
 
     /**
@@ -92,7 +92,7 @@ public class IssuingReceiptCodes {
         String secret = unitOfWork.newId();
         Instant expires = Instant.ofEpochMilli(item.now()).plus(VALID_FOR);
         return relay.alone(item, () -> {
-            claimRightRepositoryFactory.create(item).keepReceipt(secret, expires.toEpochMilli());
+            claimRightRepository.keepReceipt(item, secret, expires.toEpochMilli());
             return OwnerAnswer.of(new ReceiptCode(
                     new SecretText(base + "/m/#claim/" + item.verdict().code() + "/" + secret), expires));
         });

@@ -3,10 +3,10 @@ package com.jitrace.app.consumer.ownership;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.util.List;
+import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code owner_act} in the open database. */
+/** The last act that was relayed for each item. Its row is also the item's lock. */
 @Dependent
 class OwnerActRepository {
     record LastAct(long sequence, String digest, long outboxId) {}
@@ -18,24 +18,24 @@ class OwnerActRepository {
         this.session = session;
     }
 
-    void lockItem(String ownableItemId) {
-        Sql.of("INSERT INTO owner_act (item) VALUES (?) ON DUPLICATE KEY UPDATE item = item", ownableItemId)
+    void lockItem(String item) {
+        Sql.of("INSERT INTO owner_act (item) VALUES (?) ON DUPLICATE KEY UPDATE item = item", item)
                 .execute(session);
     }
 
-    void setLastAct(long sequence, String digest, long id, String ownableItemId) {
+    void setLastAct(long sequence, String digest, long outboxId, String item) {
         Sql.of(
                         "UPDATE owner_act SET owner_sequence = ?, digest = ?, outbox_id = ? WHERE item = ?",
                         sequence,
                         digest,
-                        id,
-                        ownableItemId)
+                        outboxId,
+                        item)
                 .execute(session);
     }
 
-    List<LastAct> lastAct(String ownableItemId) {
-        return Sql.of("SELECT owner_sequence, digest, outbox_id FROM owner_act WHERE item = ?", ownableItemId)
-                .list(
+    Optional<LastAct> lastAct(String item) {
+        return Sql.of("SELECT owner_sequence, digest, outbox_id FROM owner_act WHERE item = ?", item)
+                .first(
                         session,
                         row -> new LastAct(
                                 row.getLong("owner_sequence"), row.getString("digest"), row.getLong("outbox_id")));

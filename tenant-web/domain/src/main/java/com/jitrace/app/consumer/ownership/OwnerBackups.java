@@ -49,9 +49,9 @@ public class OwnerBackups {
 
     public Optional<String> read(String name) {
         return databases.inControlTransaction(() -> {
-            Optional<String> content = ownerShelfRepository.find(name);
+            Optional<String> content = ownerShelfRepository.find(hash(name));
             if (content.isPresent()) {
-                ownerShelfRepository.markUsed(clock.millis(), name, clock.millis() - USE_NOTED_EACH.toMillis());
+                ownerShelfRepository.markUsed(hash(name), clock.millis(), clock.millis() - USE_NOTED_EACH.toMillis());
             }
             return content;
         });
@@ -66,13 +66,20 @@ public class OwnerBackups {
         }
 
         return databases.inControlTransaction(() -> {
-            if (!ownerShelfRepository.hasRoom(hash(name), content.length())) {
+            if (!hasRoom(hash(name), content.length())) {
                 LOG.warning("an owner's list was not stored: the quota of the table owner_shelf is used up");
                 return Outcome.FULL;
             }
-            ownerShelfRepository.storeOrDelete(content, name, clock.millis());
+            ownerShelfRepository.storeOrDelete(hash(name), content, clock.millis());
             return Outcome.STORED;
         });
+    }
+
+    /** A list that does not grow always has room. */
+    private boolean hasRoom(String hash, int characters) {
+        long growth = characters - ownerShelfRepository.sizeOfList(hash);
+        return growth <= 0
+                || ownerShelfRepository.sizeOfShare(hash.substring(0, SHARE_DIGITS)) + growth <= SHARE_CHARACTERS_MAX;
     }
 
     static String hash(String name) {

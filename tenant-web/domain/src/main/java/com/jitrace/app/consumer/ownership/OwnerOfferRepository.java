@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code owner_offer} in the open database. */
+/** Owners' offers to hand an item on; an item has one at most. */
 @Dependent
 class OwnerOfferRepository {
 
@@ -38,28 +38,28 @@ class OwnerOfferRepository {
                 .findFirst();
     }
 
-    void insert(String ownableItemId, long sequence, String subject, long notAfter, String presentSig) {
+    void insert(String item, long sequence, String invite, long notAfter, String offerSig) {
         Sql.of(
                         "INSERT INTO owner_offer (item, owner_sequence, invite, not_after, offer_sig) VALUES (?, ?, ?, ?, ?)",
-                        ownableItemId,
+                        item,
                         sequence,
-                        subject,
+                        invite,
                         notAfter,
-                        presentSig)
+                        offerSig)
                 .execute(session);
     }
 
-    void delete(String ownableItemId) {
-        Sql.of("DELETE FROM owner_offer WHERE item = ?", ownableItemId).execute(session);
+    void delete(String item) {
+        Sql.of("DELETE FROM owner_offer WHERE item = ?", item).execute(session);
     }
 
-    void setTaker(HandingOn.Acceptance taker, String ownableItemId) {
+    void setTaker(HandingOn.Acceptance taker, String item) {
         Sql.of(
                         "UPDATE owner_offer SET taker_key = ?, by_invite = ?, by_taker = ? WHERE item = ?",
                         taker.key(),
                         taker.byInvite(),
                         taker.byTaker(),
-                        ownableItemId)
+                        item)
                 .execute(session);
     }
 }

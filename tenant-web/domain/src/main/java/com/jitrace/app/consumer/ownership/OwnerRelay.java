@@ -85,10 +85,10 @@ public class OwnerRelay {
     }
 
     private Optional<OwnerActRepository.LastAct> waiting(OwnableItem item) {
-        return ownerActRepository.lastAct(item.id()).stream()
+        return ownerActRepository
+                .lastAct(item.id())
                 .filter(last -> last.sequence() >= item.sequence()
-                        && outboxRepository.refused(last.outboxId()).isEmpty())
-                .findFirst();
+                        && outboxRepository.refused(last.outboxId()).isEmpty());
     }
 
     private static long withinADay(OwnableItem item, String act) {

@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code owner_shelf} in the open database. */
+/** Owners' encrypted lists, by the hash of their names, in the control database. */
 @Dependent
 class OwnerShelfRepository {
 
@@ -17,39 +17,37 @@ class OwnerShelfRepository {
         this.session = session;
     }
 
-    /** A list that does not grow always has room. */
-    boolean hasRoom(String hash, int characters) {
-        String sum = "SELECT COALESCE(SUM(LENGTH(content)), 0) FROM owner_shelf WHERE name_hash LIKE ?";
-        long growth = characters - Sql.of(sum, hash).number(session);
-        return growth <= 0
-                || Sql.of(sum, hash.substring(0, OwnerBackups.SHARE_DIGITS) + "%")
-                                        .number(session)
-                                + growth
-                        <= OwnerBackups.SHARE_CHARACTERS_MAX;
+    /** The characters of all lists whose hashes begin with this text. */
+    long sizeOfShare(String hashStart) {
+        return size(hashStart + "%");
     }
 
-    Optional<String> find(String name) {
-        return Sql.of("SELECT content FROM owner_shelf WHERE name_hash = ?", OwnerBackups.hash(name))
-                .texts(session)
-                .stream()
+    /** 0 if there is none. */
+    long sizeOfList(String nameHash) {
+        return size(nameHash);
+    }
+
+    private long size(String hashPattern) {
+        return Sql.of("SELECT COALESCE(SUM(LENGTH(content)), 0) FROM owner_shelf WHERE name_hash LIKE ?", hashPattern)
+                .number(session);
+    }
+
+    Optional<String> find(String nameHash) {
+        return Sql.of("SELECT content FROM owner_shelf WHERE name_hash = ?", nameHash).texts(session).stream()
                 .findFirst();
     }
 
-    void markUsed(long now, String name, long since) {
-        Sql.of(
-                        "UPDATE owner_shelf SET used_at = ? WHERE name_hash = ? AND used_at < ?",
-                        now,
-                        OwnerBackups.hash(name),
-                        since)
+    void markUsed(String nameHash, long now, long unusedSince) {
+        Sql.of("UPDATE owner_shelf SET used_at = ? WHERE name_hash = ? AND used_at < ?", now, nameHash, unusedSince)
                 .execute(session);
     }
 
-    void storeOrDelete(String content, String name, long now) {
+    void storeOrDelete(String nameHash, String content, long now) {
         Sql change = content.isEmpty()
-                ? Sql.of("DELETE FROM owner_shelf WHERE name_hash = ?", OwnerBackups.hash(name))
+                ? Sql.of("DELETE FROM owner_shelf WHERE name_hash = ?", nameHash)
                 : Sql.of(
                         "REPLACE INTO owner_shelf (name_hash, content, used_at) VALUES (?, ?, ?)",
-                        OwnerBackups.hash(name),
+                        nameHash,
                         content,
                         now);
         change.execute(session);

@@ -8,7 +8,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** What cases about ownership need to know of the outbox and of brands that have left. */
 @Dependent
 public class OwnershipQueries {
 

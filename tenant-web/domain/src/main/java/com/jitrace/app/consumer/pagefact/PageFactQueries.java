@@ -14,17 +14,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads what the rules in force show of an item's steps and files, in a session of its brand's database. */
-public record PageFactQueries(
-        RecordedStepQueries.Factory recordedStepQueriesFactory,
-        MediaCleanupRepository mediaCleanupRepository,
-        HeldFileQueries heldFileQueries,
-        OwnRules rules) {
+/** Reads what the rules in force show of an item's steps and files, in the caller's transaction on its brand's database. */
+@Dependent
+public class PageFactQueries {
     /** Of one kind, the newest. */
     static final int FILES_MAX = 6;
 
+    private final RecordedStepQueries.Factory recordedStepQueriesFactory;
+    private final MediaCleanupRepository mediaCleanupRepository;
+    private final HeldFileQueries heldFileQueries;
+
+    @Inject
+    PageFactQueries(
+            RecordedStepQueries.Factory recordedStepQueriesFactory,
+            MediaCleanupRepository mediaCleanupRepository,
+            HeldFileQueries heldFileQueries) {
+        this.recordedStepQueriesFactory = recordedStepQueriesFactory;
+        this.mediaCleanupRepository = mediaCleanupRepository;
+        this.heldFileQueries = heldFileQueries;
+    }
+
     /** In the order of the rules' {@code page}. A brand that lists no such fact costs no statement. */
-    public List<PageFact> of(String ref, int index) {
+    public List<PageFact> of(OwnRules rules, String ref, int index) {
         List<Fact> listed = listed(rules).toList();
         if (listed.isEmpty()) {
             return List.of();
@@ -39,12 +50,12 @@ public record PageFactQueries(
                         ? attachments.stream()
                                 .filter(one -> one.kind().equals(fact.key()))
                                 .limit(FILES_MAX)
-                                .flatMap(one -> attached(fact, one, folder).stream())
+                                .flatMap(one -> attached(rules, fact, one, folder).stream())
                         : rules
                                 .file()
                                 .step(fact.step())
                                 .flatMap(steps::last)
-                                .flatMap(step -> ofStep(fact, step, folder))
+                                .flatMap(step -> ofStep(rules, fact, step, folder))
                                 .stream())
                 .toList();
     }
@@ -61,7 +72,7 @@ public record PageFactQueries(
                 .filter(fact -> fact.scope() == Fact.Scope.FILE || fact.scope() == Fact.Scope.LAST);
     }
 
-    private Optional<PageFact> attached(Fact fact, FileAttachment attachment, String folder) {
+    private Optional<PageFact> attached(OwnRules rules, Fact fact, FileAttachment attachment, String folder) {
         return file(attachment.file(), folder, heldFileQueries.isOfOneItem(attachment))
                 .map(file -> new PageFact(
                         rules,
@@ -72,7 +83,7 @@ public record PageFactQueries(
                         Optional.of(file)));
     }
 
-    private Optional<PageFact> ofStep(Fact fact, RecordedStepQueries.RecordedStep step, String folder) {
+    private Optional<PageFact> ofStep(OwnRules rules, Fact fact, RecordedStepQueries.RecordedStep step, String folder) {
         ItemEvent event = step.event();
         boolean isFile = fact.field().filter(FieldDefinition::file).isPresent();
         return step.values()
@@ -95,27 +106,5 @@ public record PageFactQueries(
                         file.bytes(),
                         folder + hash + "." + file.kind().ending(),
                         isOfOneItem));
-    }
-
-    /** Holds what each {@link PageFactQueries} needs, so that its callers do not. */
-    @Dependent
-    public static class Factory {
-        private final RecordedStepQueries.Factory recordedStepQueriesFactory;
-        private final MediaCleanupRepository mediaCleanupRepository;
-        private final HeldFileQueries heldFileQueries;
-
-        @Inject
-        Factory(
-                RecordedStepQueries.Factory recordedStepQueriesFactory,
-                MediaCleanupRepository mediaCleanupRepository,
-                HeldFileQueries heldFileQueries) {
-            this.recordedStepQueriesFactory = recordedStepQueriesFactory;
-            this.mediaCleanupRepository = mediaCleanupRepository;
-            this.heldFileQueries = heldFileQueries;
-        }
-
-        public PageFactQueries create(OwnRules rules) {
-            return new PageFactQueries(recordedStepQueriesFactory, mediaCleanupRepository, heldFileQueries, rules);
-        }
     }
 }

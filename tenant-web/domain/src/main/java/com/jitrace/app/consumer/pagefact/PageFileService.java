@@ -15,25 +15,25 @@ import java.util.Optional;
 public class PageFileService {
     private final Databases databases;
     private final EnabledPacks packs;
-    private final PageFactQueries.Factory pageFactQueriesFactory;
+    private final PageFactQueries pageFactQueries;
     private final MediaCleanupRepository mediaCleanupRepository;
 
     @Inject
     PageFileService(
             Databases databases,
             EnabledPacks packs,
-            PageFactQueries.Factory pageFactQueriesFactory,
+            PageFactQueries pageFactQueries,
             MediaCleanupRepository mediaCleanupRepository) {
         this.databases = databases;
         this.packs = packs;
-        this.pageFactQueriesFactory = pageFactQueriesFactory;
+        this.pageFactQueries = pageFactQueries;
         this.mediaCleanupRepository = mediaCleanupRepository;
     }
 
     public Optional<MediaFile> find(OrganisationId brand, String ref, int index, String hash) {
         return databases.readOnly(
                 brand,
-                () -> pageFactQueriesFactory.create(packs.of().own()).of(ref, index).stream()
+                () -> pageFactQueries.of(packs.of().own(), ref, index).stream()
                         .filter(fact -> fact.file().isPresent() && fact.value().equals(hash))
                         .findFirst()
                         .map(fact ->

@@ -5,7 +5,7 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code push_identity} in the open database. */
+/** The installation's sealed key for push messages. */
 @Dependent
 class PushIdentityRepository {
 
@@ -16,11 +16,11 @@ class PushIdentityRepository {
         this.session = session;
     }
 
-    void insertIfMissing(String proposed) {
+    void insertIfMissing(String sealedKey) {
         Sql.of(
                         "INSERT INTO push_identity (id, sealed_key) VALUES (?, ?) ON DUPLICATE KEY UPDATE id = id",
                         PushIdentity.ROW,
-                        proposed)
+                        sealedKey)
                 .execute(session);
     }
 

@@ -93,7 +93,7 @@ public class HandlingReports {
             List<String> open = problemReportRepository.lockUnclosed(ids);
             if (!open.isEmpty()) {
                 long now = clock.millis();
-                problemReportRepository.closeAll(tidy, now, open);
+                problemReportRepository.closeAll(open, tidy, now);
                 events.publish(new ReportsClosed(open.getFirst(), open.size(), now));
             }
             return open.size();

@@ -129,16 +129,15 @@ public class ProblemReportRepository {
     }
 
     List<ProblemReport> list(ReportFilter filter, int offset, int rowsMax) {
-        return this.list(ReportQueries.condition(filter), offset, rowsMax);
+        return list(condition(filter), offset, rowsMax);
     }
 
     ListRows<String> pageIds(ReportFilter filter, ListQuery query) {
-        return this.listed(ReportQueries.condition(filter), query);
+        return listed(condition(filter), query);
     }
 
-    List<String> unclosedUntil(ReportFilter filter, long until, int closedReportsMax) {
-        return this.unclosed(
-                ReportQueries.condition(filter).andIf(true, "r.reported_at <= ?", until), closedReportsMax);
+    List<String> unclosedUntil(ReportFilter filter, long until, int rowsMax) {
+        return unclosed(condition(filter).andIf(true, "r.reported_at <= ?", until), rowsMax);
     }
 
     List<String> lockUnclosed(List<String> ids) {
@@ -148,12 +147,12 @@ public class ProblemReportRepository {
                 .texts(session);
     }
 
-    void closeAll(String tidy, long now, List<String> open) {
+    void closeAll(List<String> ids, String answer, long now) {
         Sql.of(
                         "UPDATE problem_report SET status = 'CLOSED', answer = ?, contact = '', changed_at = ? WHERE id IN (?)",
-                        tidy,
+                        answer,
                         now,
-                        open)
+                        ids)
                 .execute(session);
     }
 
@@ -173,7 +172,7 @@ public class ProblemReportRepository {
     }
 
     boolean hasUnclosed() {
-        return !this.unclosed(Sql.of("TRUE"), 1).isEmpty();
+        return !unclosed(Sql.of("TRUE"), 1).isEmpty();
     }
 
     long nextErasureAt(Duration kept) {
@@ -189,11 +188,11 @@ public class ProblemReportRepository {
                 .execute(session);
     }
 
-    List<String> dueForErasure(long since, int reportsPerRun) {
+    List<String> dueForErasure(long changedUntil, int rowsMax) {
         return Sql.of(
                         "SELECT id FROM problem_report WHERE erased = 0 AND changed_at <= ? LIMIT ?",
-                        since,
-                        reportsPerRun)
+                        changedUntil,
+                        rowsMax)
                 .texts(session);
     }
 
@@ -203,7 +202,7 @@ public class ProblemReportRepository {
                 ReportKind.FOREIGN_LINK.name(),
                 subject.serial(),
                 host);
-        return this.list(same, 0, 1);
+        return list(same, 0, 1);
     }
 
     void insert(ProblemReport problemReport) {
@@ -216,5 +215,20 @@ public class ProblemReportRepository {
 
     void insert(ReportPhoto reportPhoto) {
         session.persist(reportPhoto);
+    }
+
+    private static Sql condition(ReportFilter filter) {
+        String words = Sql.containing(filter.text());
+        return Sql.of("TRUE")
+                .andIf(!filter.status().isEmpty(), "r.status = ?", Sql.ascii(filter.status()))
+                .andIf(!filter.kind().isEmpty(), "r.kind = ?", Sql.ascii(filter.kind()))
+                .andIf(!filter.productId().isEmpty(), "r.product_id = ?", Sql.ascii(filter.productId()))
+                .andIf(
+                        !filter.text().isEmpty(),
+                        "r.reference = ? OR CONCAT_WS(' ', r.serial, r.details, r.shop, r.city) LIKE ?"
+                                + " OR r.product_id IN (SELECT id FROM product WHERE name LIKE ?)",
+                        Sql.ascii(filter.text()),
+                        words,
+                        words);
     }
 }

@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code alert_threshold} in the open database. */
+/** The thresholds that a brand has chosen for its alerts. */
 @Dependent
 public class AlertThresholdRepository {
 
@@ -21,9 +21,7 @@ public class AlertThresholdRepository {
     public Thresholds find() {
         return Sql.of(
                         "SELECT alert_points, amber_points, red_by_hand, diverted_items, diverted_percent FROM alert_threshold")
-                .list(session, Thresholds.class)
-                .stream()
-                .findFirst()
+                .first(session, Thresholds.class)
                 .orElse(Thresholds.DEFAULT);
     }
 

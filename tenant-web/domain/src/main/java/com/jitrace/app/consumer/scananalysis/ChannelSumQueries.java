@@ -26,7 +26,6 @@ public final class ChannelSumQueries {
 
     private ChannelSumQueries(Session session, long firstDay) {
         this.session = session;
-
         this.firstDay = firstDay;
     }
 

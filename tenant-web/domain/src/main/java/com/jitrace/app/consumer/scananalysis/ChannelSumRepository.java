@@ -50,7 +50,6 @@ final class ChannelSumRepository {
     ChannelSumRepository(ChannelSumQueries.Factory channelSumQueriesFactory, Session session) {
         this.channelSumQueriesFactory = channelSumQueriesFactory;
         this.session = session;
-
         this.progress = Sql.of("SELECT * FROM channel_sum_progress WHERE id = 1 FOR UPDATE")
                 .first(session, Progress.class)
                 .orElseThrow();

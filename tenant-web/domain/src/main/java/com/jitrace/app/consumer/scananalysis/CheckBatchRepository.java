@@ -50,7 +50,6 @@ final class CheckBatchRepository {
             Instant now) {
         this.siteQueries = siteQueries;
         this.session = session;
-
         this.sums = channelSumRepositoryFactory.create();
         this.now = now;
     }

@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code check_day} in the open database. */
+/** The places at which a brand's goods were checked. */
 @Dependent
 public class ItemCheckRepository {
 

@@ -10,7 +10,8 @@ import java.util.function.Consumer;
 import org.hibernate.Session;
 
 /** Scores a brand's stored days of checks again under other thresholds, item by item, in the caller's transaction. */
-public record ScoreReplayQueries(Session session, Thresholds thresholds) {
+@Dependent
+public class ScoreReplayQueries {
     /** The highest that an item's checks have reached. */
     public record Peak(String ref, int index, int checks, double points, Level level) {
         public long wholePoints() {
@@ -18,12 +19,19 @@ public record ScoreReplayQueries(Session session, Thresholds thresholds) {
         }
     }
 
-    /** Gives the peak of each item that was checked from this day on. The receiver must not use the session. */
-    public void each(long firstEpochDay, Consumer<Peak> receiver) {
+    private final Session session;
+
+    @Inject
+    ScoreReplayQueries(Session session) {
+        this.session = session;
+    }
+
+    /** Gives the peak of each item that was checked from this day on. The receiver must not use the database. */
+    public void forEachPeak(Thresholds thresholds, long firstEpochDay, Consumer<Peak> receiver) {
         Replay replay = new Replay(thresholds, receiver);
         Sql.of(
-                        "SELECT ref, item_index, epoch_day, stage, IF(guessed, '', place) AS addition, checks, wrong_inner_codes, second_claims"
-                                + " AS times FROM item_check_day FORCE INDEX (PRIMARY) WHERE epoch_day >= ? ORDER BY ref, item_index, epoch_day",
+                        "SELECT ref, item_index, epoch_day, stage, IF(guessed, '', place) AS reader_place, checks, wrong_inner_codes, second_claims"
+                                + " FROM item_check_day FORCE INDEX (PRIMARY) WHERE epoch_day >= ? ORDER BY ref, item_index, epoch_day",
                         firstEpochDay)
                 .stream(session, replay::read)
                 .ifPresent(receiver);
@@ -54,9 +62,9 @@ public record ScoreReplayQueries(Session session, Thresholds thresholds) {
             score = score.on(row.getLong("epoch_day"));
             boolean beforeRelease = row.getString("stage").equals(ItemState.ISSUED);
             int checks = row.getInt("checks");
-            add(new Addition.Reader(row.getString("addition")), checks, beforeRelease);
+            add(new Addition.Reader(row.getString("reader_place")), checks, beforeRelease);
             add(Addition.HiddenCode.WRONG, row.getInt("wrong_inner_codes"), beforeRelease);
-            add(Addition.HiddenCode.SECOND_CLAIM, row.getInt("times"), beforeRelease);
+            add(Addition.HiddenCode.SECOND_CLAIM, row.getInt("second_claims"), beforeRelease);
             Level highest = score.level().compareTo(peak.level()) > 0 ? score.level() : peak.level();
             peak = new Peak(ref, index, peak.checks() + checks, Math.max(peak.points(), score.total()), highest);
             return peak;
@@ -66,21 +74,6 @@ public record ScoreReplayQueries(Session session, Thresholds thresholds) {
             for (int i = 0; i < times; i++) {
                 score = score.plus(addition, beforeRelease, thresholds);
             }
-        }
-    }
-
-    /** Holds what each {@link ScoreReplayQueries} needs, so that its callers do not. */
-    @Dependent
-    public static class Factory {
-        private final Session session;
-
-        @Inject
-        Factory(Session session) {
-            this.session = session;
-        }
-
-        public ScoreReplayQueries create(Thresholds thresholds) {
-            return new ScoreReplayQueries(session, thresholds);
         }
     }
 }

@@ -29,7 +29,6 @@ public class OfferingWarranties {
     OfferingWarranties(
             UnitOfWork unitOfWork, WarrantyRepository warrantyRepository, ProductRepository productRepository) {
         this.unitOfWork = unitOfWork;
-
         this.warrantyRepository = warrantyRepository;
         this.productRepository = productRepository;
     }

@@ -89,7 +89,8 @@ public class ReplacementRecorder {
         if (!part.newLabel().isEmpty() && serviceParts.wasPutIn(part.newLabel())) {
             throw new RolledBack(List.of(new Refusal("", "repair.new-used")));
         }
-        serviceParts.add(item, entry, submission, part);
+        books.insert(item, entry, submission);
+        serviceParts.add(part);
     }
 
     /** The sources of the parts that were put in, by entry; only the brand's own staff get any. */

@@ -1,6 +1,5 @@
 package com.jitrace.app.consumer.service;
 
-import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -28,17 +27,14 @@ public class ServicePartRepository {
     private static final String COLUMNS = "entry_id, item, new_item, bought_item, gtin, old_label, new_label";
 
     private final Session session;
-    private final WritingServiceBooks books;
 
     @Inject
-    ServicePartRepository(Session session, WritingServiceBooks books) {
-        this.books = books;
+    ServicePartRepository(Session session) {
         this.session = session;
     }
 
-    /** Stores the part with its entry. */
-    void add(OwnableItem item, ServiceEntry entry, long submission, ServicePart part) {
-        books.insert(item, entry, submission);
+    /** Its entry must be stored. */
+    void add(ServicePart part) {
         Sql.of(
                         "INSERT INTO service_part (" + COLUMNS + ") VALUES (?)",
                         List.of(

@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code warranty} in the open database. */
+/** The warranties that a brand has offered. A change adds a row, so earlier offers stay. */
 @Dependent
 class WarrantyRepository {
     record Offer(int months, String terms, long setAt) {}
@@ -31,12 +31,12 @@ class WarrantyRepository {
                                 row.getString("terms")));
     }
 
-    void insert(String productId, int months, String strip, long now) {
+    void insert(String productId, int months, String terms, long now) {
         Sql.of(
                         "INSERT INTO warranty (product_id, months, terms, set_at) VALUES (?, ?, ?, ?)",
                         productId,
                         months,
-                        strip,
+                        terms,
                         now)
                 .execute(session);
     }

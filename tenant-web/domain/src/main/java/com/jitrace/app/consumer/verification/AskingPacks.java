@@ -51,7 +51,7 @@ public class AskingPacks {
     private final PackCalls calls;
     private final PackLabels labels;
     private final BrandPhraseRepository brandPhraseRepository;
-    private final PageFactQueries.Factory pageFactQueriesFactory;
+    private final PageFactQueries pageFactQueries;
     private final OpeningRepository openingRepository;
 
     @Inject
@@ -62,7 +62,7 @@ public class AskingPacks {
             PackCalls calls,
             PackLabels labels,
             BrandPhraseRepository brandPhraseRepository,
-            PageFactQueries.Factory pageFactQueriesFactory,
+            PageFactQueries pageFactQueries,
             OpeningRepository openingRepository) {
         this.brandPhraseRepository = brandPhraseRepository;
         this.databases = databases;
@@ -70,7 +70,7 @@ public class AskingPacks {
         this.contexts = contexts;
         this.calls = calls;
         this.labels = labels;
-        this.pageFactQueriesFactory = pageFactQueriesFactory;
+        this.pageFactQueries = pageFactQueries;
         this.openingRepository = openingRepository;
     }
 
@@ -97,8 +97,7 @@ public class AskingPacks {
                 .sorted(Comparator.comparing(PackFinding::severity))
                 .toList();
         List<PageFact> facts = databases.readOnly(
-                item.brand(),
-                () -> pageFactQueriesFactory.create(contexts.packs().own()).of(item.ref(), item.index()));
+                item.brand(), () -> pageFactQueries.of(contexts.packs().own(), item.ref(), item.index()));
         return new ProvableVerdict(
                 verdict.with(new PackReasons(items, findings, facts)), answer.ground(), answer.checked());
     }

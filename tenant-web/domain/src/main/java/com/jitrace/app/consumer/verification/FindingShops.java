@@ -4,7 +4,6 @@ import com.jitrace.app.geo.Areas;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.site.Site;
-import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -36,20 +35,17 @@ public class FindingShops {
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
     private final VerificationQueries verificationQueries;
-    private final SiteRepository siteRepository;
 
     @Inject
     FindingShops(
             Databases databases,
             ReadModelQueries readModelQueries,
             QueryCache cache,
-            VerificationQueries verificationQueries,
-            SiteRepository siteRepository) {
+            VerificationQueries verificationQueries) {
         this.cache = cache;
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.verificationQueries = verificationQueries;
-        this.siteRepository = siteRepository;
     }
 
     /** Those in the consumer's region, or else in that of the item's last step, and the online shops of that country. */
@@ -94,8 +90,8 @@ public class FindingShops {
         // for a whole country, no shop is near
         List<String> places = Regions.known(region) ? Areas.overlapping(region) : List.of(Areas.country(region));
 
-        List<Site> shops = VerificationQueries.shopsIn(siteRepository, places, here, SHOPS_MAX);
-        List<Site> online = VerificationQueries.onlineShopsIn(siteRepository, region, here, ONLINE_SHOPS_MAX);
+        List<Site> shops = verificationQueries.shopsIn(places, here, SHOPS_MAX);
+        List<Site> online = verificationQueries.onlineShopsIn(region, here, ONLINE_SHOPS_MAX);
         return new Shops(
                 Stream.concat(shops.stream().limit(SHOPS_MAX), online.stream()).toList(), shops.size() > SHOPS_MAX);
     }

@@ -69,7 +69,7 @@ class ItemFactsReader {
         this.shownPartQueries = shownPartQueries;
     }
 
-    /** Call it before the session that gathers is opened. */
+    /** Call it before the transaction that gathers begins. */
     ProjectionProgress.Progress progressOf(OrganisationId brand) {
         return freshness.progressOf(brand);
     }

@@ -48,7 +48,6 @@ class ProductVerdicts {
             UnitRepository unitRepository) {
         this.databases = databases;
         this.organisations = organisations;
-
         this.readModelQueries = readModelQueries;
         this.documentRepository = documentRepository;
         this.facts = facts;

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** What verdicts need to know of alerts, marks, deliveries, parts and shops. */
 @Dependent
 class VerificationQueries {
     private static final int USES_MAX = 1_000;
@@ -96,18 +96,22 @@ class VerificationQueries {
         return siteRepository.countsByPartner(Sql.of("TRUE"));
     }
 
-    static List<Site> shopsIn(SiteRepository sites, List<String> places, List<String> here, int shopsMax) {
-        return sites.where(
-                Sql.of("kind = 'SHOP' AND region IN (?) AND closed = 0 AND (party = '' OR party IN (?))", places, here),
+    /** Open shops of the brand and of these partners; one more than wanted tells that there are further ones. */
+    List<Site> shopsIn(List<String> places, List<String> partners, int shopsMax) {
+        return siteRepository.where(
+                Sql.of(
+                        "kind = 'SHOP' AND region IN (?) AND closed = 0 AND (party = '' OR party IN (?))",
+                        places,
+                        partners),
                 shopsMax + 1);
     }
 
-    static List<Site> onlineShopsIn(SiteRepository sites, String region, List<String> here, int onlineShopsMax) {
-        return sites.where(
+    List<Site> onlineShopsIn(String region, List<String> partners, int onlineShopsMax) {
+        return siteRepository.where(
                 Sql.of(
                         "kind = 'ONLINE_SHOP' AND region LIKE ? AND closed = 0 AND (party = '' OR party IN (?))",
                         Areas.country(region) + "%",
-                        here),
+                        partners),
                 onlineShopsMax);
     }
 }

@@ -15,14 +15,12 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** The notes that commit to versions (docs/spec/documents.md), in the outbox of the open database. */
 @ApplicationScoped
 class RuleSetNoteRepository {
     record Sent(String commitment, long outboxId) {}
 
-    private final Session session;
     private final ChainRules rules;
     private final Commitments commitments;
     private final Outbox outbox;
@@ -31,13 +29,11 @@ class RuleSetNoteRepository {
 
     @Inject
     RuleSetNoteRepository(
-            Session session,
             ChainRules rules,
             Commitments commitments,
             Outbox outbox,
             ChainGateway chain,
             OutboxRepository outboxRepository) {
-        this.session = session;
         this.rules = rules;
         this.commitments = commitments;
         this.outbox = outbox;

@@ -64,9 +64,7 @@ public class RuleSetRepository {
         return Sql.of(
                         "SELECT number, leaf_index, content FROM rule_set WHERE ? ORDER BY number DESC LIMIT 1",
                         condition)
-                .list(session, StoredFile.class)
-                .stream()
-                .findFirst();
+                .first(session, StoredFile.class);
     }
 
     /** Newest first. */
@@ -76,8 +74,7 @@ public class RuleSetRepository {
     }
 
     public Optional<RuleSetVersion> pending() {
-        return Sql.of(VERSION + " WHERE state = 'PENDING'").list(session, RuleSetVersion.class).stream()
-                .findFirst();
+        return Sql.of(VERSION + " WHERE state = 'PENDING'").first(session, RuleSetVersion.class);
     }
 
     public StoredDraft draft() {

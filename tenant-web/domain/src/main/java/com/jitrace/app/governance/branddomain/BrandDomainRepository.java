@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code brand_domain} in the open database. */
+/** The brands' own domains, in the control database. */
 @Dependent
 class BrandDomainRepository {
 
@@ -29,6 +29,12 @@ class BrandDomainRepository {
                                 row.getString("name"),
                                 row.getString("token"),
                                 BrandDomain.DomainState.valueOf(row.getString("state"))));
+    }
+
+    /** The same, and other changes of this brand's domains wait. It must be the transaction's first read. */
+    List<BrandDomain> lockOfBrand(String brand) {
+        Sql.of("SELECT id FROM organisation WHERE id = ? FOR UPDATE", brand).texts(session);
+        return ofBrand(brand);
     }
 
     void moveTo(BrandDomain domain, String brand, BrandDomain.DomainState next) {
@@ -60,12 +66,12 @@ class BrandDomainRepository {
                 .collect(Collectors.toUnmodifiableMap(ServedDomains.ServedDomain::name, domain -> domain));
     }
 
-    void insert(String brand, String name, String value) {
+    void insert(String brand, String name, String token) {
         Sql.of(
                         "INSERT INTO brand_domain (organisation_id, name, token, state) VALUES (?, ?, ?, 'ADDED')",
                         brand,
                         name,
-                        value)
+                        token)
                 .execute(session);
     }
 

@@ -40,7 +40,6 @@ public class ManagingBrandDomains {
     private final ServedDomains served;
     private final SecurityLog log;
     private final Events events;
-    private final BrandDomainQueries brandDomainQueries;
     private final BrandDomainRepository brandDomainRepository;
     private final SuspensionQueries suspensionQueries;
 
@@ -51,7 +50,6 @@ public class ManagingBrandDomains {
             ServedDomains served,
             SecurityLog log,
             Events events,
-            BrandDomainQueries brandDomainQueries,
             BrandDomainRepository brandDomainRepository,
             SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
@@ -59,7 +57,6 @@ public class ManagingBrandDomains {
         this.served = served;
         this.log = log;
         this.events = events;
-        this.brandDomainQueries = brandDomainQueries;
         this.brandDomainRepository = brandDomainRepository;
         this.suspensionQueries = suspensionQueries;
     }
@@ -78,7 +75,7 @@ public class ManagingBrandDomains {
             return List.of(FieldFault.of("", Suspension.REFUSAL));
         }
         return unitOfWork.inControlDatabase(() -> {
-            List<BrandDomain> all = brandDomainQueries.lockDomainsOf(brand());
+            List<BrandDomain> all = brandDomainRepository.lockOfBrand(brand());
             if (BrandDomain.named(all, name).isEmpty()) {
                 if (all.size() >= DOMAINS_MAX) {
                     return List.of(FieldFault.of("", "domain.too-many", DOMAINS_MAX));
@@ -150,7 +147,7 @@ public class ManagingBrandDomains {
     private List<FieldFault> change(
             SecurityEvent.Kind kind, String name, Function<List<BrandDomain>, List<FieldFault>> work) {
         List<FieldFault> faults =
-                unitOfWork.inControlDatabase(() -> work.apply(brandDomainQueries.lockDomainsOf(brand())));
+                unitOfWork.inControlDatabase(() -> work.apply(brandDomainRepository.lockOfBrand(brand())));
         if (faults.isEmpty()) {
             served.refresh();
             log.record(unitOfWork.user(), kind, name);

@@ -23,7 +23,6 @@ public class SupervisingBrandDomains {
     private final ServedDomains served;
     private final SecurityLog log;
     private final Events events;
-    private final BrandDomainQueries brandDomainQueries;
     private final BrandDomainRepository brandDomainRepository;
 
     @Inject
@@ -32,13 +31,11 @@ public class SupervisingBrandDomains {
             ServedDomains served,
             SecurityLog log,
             Events events,
-            BrandDomainQueries brandDomainQueries,
             BrandDomainRepository brandDomainRepository) {
         this.unitOfWork = unitOfWork;
         this.served = served;
         this.log = log;
         this.events = events;
-        this.brandDomainQueries = brandDomainQueries;
         this.brandDomainRepository = brandDomainRepository;
     }
 
@@ -50,7 +47,7 @@ public class SupervisingBrandDomains {
     public boolean remove(CustomerAccount customer, String name) {
         Caller.requireRecentFactor();
         boolean removed = unitOfWork.inControlDatabase(() -> {
-            Optional<BrandDomain> domain = BrandDomain.named(brandDomainQueries.lockDomainsOf(customer.id()), name);
+            Optional<BrandDomain> domain = BrandDomain.named(brandDomainRepository.lockOfBrand(customer.id()), name);
             domain.ifPresent(one -> brandDomainRepository.delete(one, customer.id()));
             return domain.isPresent();
         });

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the tables {@code customer_plan} and {@code licence_plan} in the open database. */
+/** The plans that the operators offer, and which brand has which, in the control database. */
 @Dependent
 class LicencePlanRepository {
 
@@ -38,15 +38,15 @@ class LicencePlanRepository {
                 .execute(session);
     }
 
-    long countOthers(String strip) {
-        return Sql.of("SELECT COUNT(*) FROM licence_plan WHERE name <> ?", strip)
-                .number(session);
+    long countOthers(String name) {
+        return Sql.of("SELECT COUNT(*) FROM licence_plan WHERE name <> ?", name).number(session);
     }
 
-    void store(String id, String strip, long codes, long days, String priceStrip) {
+    /** A plan with this name keeps its id. */
+    void store(String id, String name, long codes, long days, String price) {
         Sql.of(
                         "INSERT INTO licence_plan (id, name, codes, days, price) VALUES (?) ON DUPLICATE KEY UPDATE codes = VALUES(codes), days = VALUES(days), price = VALUES(price)",
-                        List.of(id, strip, codes, days, priceStrip))
+                        List.of(id, name, codes, days, price))
                 .execute(session);
     }
 
@@ -62,9 +62,8 @@ class LicencePlanRepository {
         Sql.of("DELETE FROM licence_plan WHERE id = ?", id).execute(session);
     }
 
-    void unassign(String customerAccountId) {
-        Sql.of("DELETE FROM customer_plan WHERE organisation_id = ?", customerAccountId)
-                .execute(session);
+    void unassign(String brand) {
+        Sql.of("DELETE FROM customer_plan WHERE organisation_id = ?", brand).execute(session);
     }
 
     private List<LicencePlan> where(Sql condition) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code licence_request} in the open database. */
+/** The brands' open requests for a licence, in the control database. */
 @Dependent
 class LicenceRequestRepository {
     private static final String QUERY = """

@@ -27,17 +27,24 @@ public class FilingService {
 
     private static final List<FieldFault> NOT_OWN = List.of(FieldFault.of("", "filing.not-own"));
 
-    private final FilingRepository filings;
+    private final FilingCache filings;
     private final ServedDomains domains;
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
+    private final FilingRepository filingRepository;
 
     @Inject
-    FilingService(FilingRepository filings, ServedDomains domains, UnitOfWork unitOfWork, SecurityLog log) {
+    FilingService(
+            FilingCache filings,
+            ServedDomains domains,
+            UnitOfWork unitOfWork,
+            SecurityLog log,
+            FilingRepository filingRepository) {
         this.filings = filings;
         this.domains = domains;
         this.unitOfWork = unitOfWork;
         this.log = log;
+        this.filingRepository = filingRepository;
     }
 
     public List<Filing.FooterLine> footer(String domain) {
@@ -65,7 +72,7 @@ public class FilingService {
 
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
     public List<FieldFault> save(String domain, Filing filing) {
-        return change(domain, "footer", filing.faults(), () -> filings.save(domain, filing));
+        return change(domain, "footer", filing.faults(), () -> filingRepository.save(domain, filing));
     }
 
     /** Replaces a file of the same name. */
@@ -78,7 +85,7 @@ public class FilingService {
                 domain,
                 "+" + file.name(),
                 full ? List.of(FieldFault.of("", "filing.too-many-files", FILES_MAX)) : file.faults(),
-                () -> filings.save(domain, file));
+                () -> filingRepository.save(domain, file));
     }
 
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
@@ -88,7 +95,7 @@ public class FilingService {
                 domain,
                 "-" + name,
                 file(domain, name).isPresent() ? List.of() : List.of(FieldFault.of("", "filing.no-such-file")),
-                () -> filings.deleteFile(domain, name));
+                () -> filingRepository.deleteFile(domain, name));
     }
 
     private List<FieldFault> change(String domain, String what, List<FieldFault> faults, Runnable store) {
@@ -97,7 +104,11 @@ public class FilingService {
         }
         if (faults.isEmpty()) {
             Caller.requireRecentFactor();
-            store.run();
+            unitOfWork.inControlDatabase(() -> {
+                store.run();
+                return true;
+            });
+            filings.refresh();
             log.record(unitOfWork.user(), SecurityEvent.Kind.LEGAL_PAGE, (domain + " " + what).strip());
         }
         return faults;

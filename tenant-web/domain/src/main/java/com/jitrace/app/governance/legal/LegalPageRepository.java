@@ -7,7 +7,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code legal_page} in the open database. */
+/** The texts of the legal pages, by kind and language. */
 @Dependent
 class LegalPageRepository {
 

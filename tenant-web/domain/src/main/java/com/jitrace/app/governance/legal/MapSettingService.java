@@ -5,9 +5,12 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.tenancy.ControlSnapshot;
+import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Clock;
 
 /** Lets operators hide every map of the installation, because some countries allow only maps that they have approved. */
 @ApplicationScoped
@@ -16,21 +19,31 @@ public class MapSettingService {
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
 
+    /** Held in memory, so that a page costs no query. */
+    private final ControlSnapshot<Boolean> snapshot;
+
     @Inject
-    MapSettingService(MapSettingRepository setting, UnitOfWork unitOfWork, SecurityLog log) {
+    MapSettingService(
+            MapSettingRepository setting, UnitOfWork unitOfWork, SecurityLog log, Databases databases, Clock clock) {
         this.setting = setting;
         this.unitOfWork = unitOfWork;
         this.log = log;
+        // until the setting could be read, no map is shown that may be forbidden
+        this.snapshot = new ControlSnapshot<>(databases, clock, false, setting::areShown);
     }
 
     public boolean areShown() {
-        return setting.areShown();
+        return snapshot.get();
     }
 
     @Allowed(Role.OPERATOR)
     public void show(boolean shown) {
         Caller.requireRecentFactor();
-        setting.save(shown);
+        unitOfWork.inControlDatabase(() -> {
+            setting.save(shown);
+            return true;
+        });
+        snapshot.refresh();
         log.record(unitOfWork.user(), SecurityEvent.Kind.LEGAL_PAGE, shown ? "maps on" : "maps off");
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Names the products and partners of a decision that waits for the brand's own key. */
 @Dependent
 class OwnKeyQueries {
 

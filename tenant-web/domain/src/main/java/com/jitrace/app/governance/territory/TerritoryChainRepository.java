@@ -19,7 +19,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** The chain's side of territories in the open database of a brand: its authorisations, and the entries that it adds to the outbox. */
 @Dependent
@@ -27,7 +26,6 @@ class TerritoryChainRepository {
     /** @param commitments one for each territory, in their order */
     record Anchor(List<String> commitments, long submission) {}
 
-    private final Session session;
     private final Outbox outbox;
     private final Commitments commitments;
     private final ReadModelQueries readModelQueries;
@@ -37,14 +35,12 @@ class TerritoryChainRepository {
 
     @Inject
     TerritoryChainRepository(
-            Session session,
             Outbox outbox,
             Commitments commitments,
             ReadModelQueries readModelQueries,
             ChainRules rules,
             TerritoryQueries territoryQueries,
             OpeningRepository openingRepository) {
-        this.session = session;
         this.outbox = outbox;
         this.commitments = commitments;
         this.readModelQueries = readModelQueries;

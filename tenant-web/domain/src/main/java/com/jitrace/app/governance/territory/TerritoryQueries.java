@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** Finds partners' territories, in the caller's session on their brand's database. */
+/** Finds partners' territories, in the caller's transaction on their brand's database. */
 @ApplicationScoped
 public class TerritoryQueries {
     private static final int BYTES_PER_AREA = 100;

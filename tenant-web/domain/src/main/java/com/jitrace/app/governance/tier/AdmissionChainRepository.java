@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Writes the entries that admit partners and authorise them, as one decision unless the authorisations must wait for the brand's own key. */
 @Dependent
@@ -36,7 +35,6 @@ class AdmissionChainRepository {
     private static final int AUTHORISATION_BYTES_PER_DECISION_MAX = Limits.BATCH_BYTES_MAX / 2;
 
     private final UnitOfWork unitOfWork;
-    private final Session session;
     private final Commitments commitments;
     private final Outbox outbox;
     private final Events events;
@@ -47,7 +45,6 @@ class AdmissionChainRepository {
     @Inject
     AdmissionChainRepository(
             UnitOfWork unitOfWork,
-            Session session,
             Commitments commitments,
             Outbox outbox,
             Events events,
@@ -55,7 +52,6 @@ class AdmissionChainRepository {
             OpeningRepository openingRepository,
             CertifiedOwnKey certifiedOwnKey) {
         this.unitOfWork = unitOfWork;
-        this.session = session;
         this.commitments = commitments;
         this.outbox = outbox;
         this.events = events;

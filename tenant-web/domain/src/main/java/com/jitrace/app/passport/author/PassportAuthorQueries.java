@@ -7,7 +7,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Finds items by the serials that their parts or passports name. */
 @Dependent
 class PassportAuthorQueries {
     record NumberedItem(String serial, String ref, int itemIndex) {}

@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code passport_permit} in the open database. */
+/** Which fields of its passports a brand lets each partner write. */
 @Dependent
 public class PassportPermitRepository {
 
@@ -17,7 +17,7 @@ public class PassportPermitRepository {
         this.session = session;
     }
 
-    List<PassportPermit> where(Sql condition) {
+    private List<PassportPermit> where(Sql condition) {
         return Sql.of("SELECT party, pack, field_ids, models_and_lots FROM passport_permit WHERE ?", condition)
                 .list(
                         session,

@@ -72,13 +72,8 @@ public class ListingPassports {
         this.passportDraftRepository = passportDraftRepository;
     }
 
-    /** Newest first; the text is part of a product's name or GTIN, or "". */
-    public List<PassportRow> list(String text, int offset, int rowsMax) {
-        return unitOfWork.inTransaction(() -> passportListQueries.list(text, offset, Math.min(rowsMax, ROWS_MAX)));
-    }
-
+    /** Newest first; the query's text is part of a product's name or GTIN, or "". */
     public ListRows<PassportRow> page(ListQuery query) {
-
         return unitOfWork.inTransaction(() -> passportListQueries.page(query));
     }
 

@@ -30,11 +30,6 @@ class PassportListQueries {
         return session.find(Product.class, subject.productId()).sheet().attributes();
     }
 
-    List<ListingPassports.PassportRow> list(String text, int offset, int rowsMax) {
-        return rows(
-                Sql.of("? ORDER BY v.written_at DESC, v.subject DESC LIMIT ? OFFSET ?", source(text), rowsMax, offset));
-    }
-
     ListRows<ListingPassports.PassportRow> page(ListQuery query) {
         SqlList list = new SqlList("v.subject", source(query.text()), "v.written_at DESC, v.subject DESC")
                 .sortable("product", "p.name")

@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code passport_brand} in the open database. */
+/** Which brands have passports for a GTIN. */
 @Dependent
 class PassportBrandRepository {
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the table {@code passport_draft} in the open database. */
+/** Changes to passports that are saved and not published. */
 @Dependent
 public class PassportDraftRepository {
 

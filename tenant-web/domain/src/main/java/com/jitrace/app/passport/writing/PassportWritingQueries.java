@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Lets the writers of a product's passports take turns. */
 @Dependent
 class PassportWritingQueries {
 

@@ -132,9 +132,8 @@ class OwnerMessagesTest {
                 .inTransaction(
                         channel.brand().id(),
                         () -> APPLICATION
-                                .the(OwnerMessageRepository.Factory.class)
-                                .create(APPLICATION.clock().millis())
-                                .take());
+                                .the(OwnerMessageRepository.class)
+                                .take(APPLICATION.clock().millis()));
         messages.send();
         assertThat(phone.take()).isEmpty();
         lift(items(1, 1));

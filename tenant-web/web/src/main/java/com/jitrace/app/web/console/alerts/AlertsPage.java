@@ -116,7 +116,7 @@ public class AlertsPage {
 
     public AlertQueries.OpenAlerts open() {
         if (open == null) {
-            open = alertQueries.read();
+            open = alertQueries.countOpen();
         }
         return open;
     }
@@ -141,7 +141,7 @@ public class AlertsPage {
     }
 
     public List<FilterOption> partners() {
-        return alertQueries.all().stream()
+        return alertQueries.partners().stream()
                 .map(partner -> new FilterOption(partner.party(), partner.name()))
                 .toList();
     }

@@ -38,7 +38,7 @@ public class TaskBadge {
 
     public long count() {
         if (count < 0) {
-            count = alertQueries.read().pressing()
+            count = alertQueries.countOpen().pressing()
                     + persons.waitingFor(user.required()).size()
                     + notices.readOpenCount()
                     + reports.waiting();

@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.passport.format.PassportChange;
 import com.jitrace.app.passport.format.PassportFile;
 import com.jitrace.app.passport.reading.ListingPassports;
@@ -187,8 +188,10 @@ public class PassportsResource {
     public Response all(
             @Parameter(description = "Part of a product's name or GTIN") @QueryParam("q") @DefaultValue("") String text,
             @BeanParam Slice slice) {
-        List<ListingPassports.PassportRow> rows =
-                slice.read(ListingPassports.ROWS_MAX, offset -> listing.list(text, offset, ListingPassports.ROWS_MAX));
+        List<ListingPassports.PassportRow> rows = slice.read(
+                ListingPassports.ROWS_MAX,
+                offset -> listing.page(new ListQuery(text, "", false, 1, ListingPassports.ROWS_MAX, offset))
+                        .rows());
         Map<String, Integer> missing = listing.missing(rows);
         return slice.answer(
                 ListingPassports.ROWS_MAX,

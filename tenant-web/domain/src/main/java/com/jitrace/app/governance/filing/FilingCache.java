@@ -1,0 +1,39 @@
+package com.jitrace.app.governance.filing;
+
+import com.jitrace.app.organisation.tenancy.ControlSnapshot;
+import com.jitrace.app.organisation.tenancy.Databases;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+
+/** Holds the filings and verification files of all domains in memory, so that a public page costs no query. */
+@ApplicationScoped
+class FilingCache {
+    private record ByDomain(Map<String, Filing> filings, Map<String, List<VerificationFile>> files) {}
+
+    private final ControlSnapshot<ByDomain> stored;
+
+    @Inject
+    FilingCache(Databases databases, Clock clock, FilingRepository repository) {
+        this.stored = new ControlSnapshot<>(
+                databases,
+                clock,
+                new ByDomain(Map.of(), Map.of()),
+                () -> new ByDomain(repository.filingsByDomain(), repository.filesByDomain()));
+    }
+
+    Filing filing(String domain) {
+        return stored.get().filings().getOrDefault(domain, Filing.NONE);
+    }
+
+    List<VerificationFile> files(String domain) {
+        return stored.get().files().getOrDefault(domain, List.of());
+    }
+
+    /** Reads what this or other web nodes have changed in the last seconds. */
+    void refresh() {
+        stored.refresh();
+    }
+}
