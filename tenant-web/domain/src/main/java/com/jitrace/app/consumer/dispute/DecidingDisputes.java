@@ -11,6 +11,7 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.chain.entry.Dispute;
@@ -64,29 +65,35 @@ public class DecidingDisputes {
 
     /** The open cases, oldest first, and then the decided ones, newest first. Pages are counted from 0. */
     public List<DisputeFile> page(int number) {
-        return files(() -> ownerDisputeRepository.page((long) number * PAGE_ROWS, PAGE_ROWS));
+        return files(() -> ownerDisputeRepository.page(
+                (int) Math.min((long) number * PAGE_ROWS, Integer.MAX_VALUE - PAGE_ROWS), PAGE_ROWS));
     }
 
     public long countOpen() {
-        return unitOfWork.inTransaction(() -> ownerDisputeRepository.countOpen());
+        return unitOfWork.inTransaction(ownerDisputeRepository::countOpen);
     }
 
     private List<DisputeFile> files(Supplier<List<DisputeCase>> cases) {
         return unitOfWork.inTransaction(cases).stream()
-                .flatMap(dispute -> items.findStored(dispute.item()).stream()
-                        .map(item -> new DisputeFile(dispute, item, relay.read(item, () -> steps(dispute.id(), item)))))
+                .flatMap(dispute -> items.findStored(dispute.getItem()).stream()
+                        .map(item ->
+                                new DisputeFile(dispute, item, relay.read(item, () -> steps(dispute.getId(), item)))))
                 .toList();
     }
 
     private List<DisputeStep> steps(String id, OwnableItem item) {
-        List<DisputeCase> open = ownerDisputeRepository.openOf(item);
-        if (open.stream().anyMatch(dispute -> ownershipQueries.isOnItsWay(dispute.outboxId(), item))) {
-            return List.of();
+        return decidable(id, item)
+                .map(dispute -> DisputeStep.possible(dispute, item))
+                .orElse(List.of());
+    }
+
+    /** The case, if it is open and no step about its item waits for the chain. */
+    private Optional<DisputeCase> decidable(String id, OwnableItem item) {
+        List<DisputeCase> open = ownerDisputeRepository.openOf(item.id());
+        if (open.stream().anyMatch(dispute -> ownershipQueries.isOnItsWay(dispute.getOutboxId(), item))) {
+            return Optional.empty();
         }
-        return open.stream()
-                .filter(dispute -> dispute.id().equals(id))
-                .flatMap(dispute -> DisputeStep.possible(dispute, item).stream())
-                .toList();
+        return open.stream().filter(dispute -> dispute.getId().equals(id)).findFirst();
     }
 
     /** Opens a case without a buyer, for example when a shop still has an item that is registered. */
@@ -103,8 +110,9 @@ public class DecidingDisputes {
             return OwnerRefusal.NO_OWNER.answer();
         }
         return relay.alone(item, () -> {
-            if (ownerDisputeRepository.openOf(item).isEmpty()) {
-                ownerDisputeRepository.insert(unitOfWork.newId(), item, "", "");
+            if (ownerDisputeRepository.openOf(item.id()).isEmpty()) {
+                ownerDisputeRepository.open(unitOfWork.newId(), item, "", "");
+                claimRightRepository.noteCodeKnown(item);
             }
             return OwnerAnswer.of(item);
         });
@@ -115,33 +123,36 @@ public class DecidingDisputes {
         if (step == DisputeStep.MARK && !rules.haveDisputes()) {
             return OwnerRefusal.RULES_TOO_OLD.answer();
         }
-        return files(() -> ownerDisputeRepository.find(id).stream().toList()).stream()
+        return files(() -> ownerDisputeRepository.find(AsciiColumn.searchValue(id)).stream()
+                        .toList())
+                .stream()
                 .findFirst()
                 .map(file -> relay.alone(file.item(), () -> take(file, step)))
                 .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
     }
 
     private OwnerAnswer<DisputeStep> take(DisputeFile file, DisputeStep step) {
-        DisputeCase dispute = file.dispute();
-        if (!steps(dispute.id(), file.item()).contains(step)) {
+        OwnableItem item = file.item();
+        Optional<DisputeCase> current = decidable(file.dispute().getId(), item)
+                .filter(dispute -> DisputeStep.possible(dispute, item).contains(step));
+        if (current.isEmpty()) {
             return OwnerRefusal.NOTHING_TO_DO.answer();
         }
+        DisputeCase dispute = current.get();
         switch (step) {
-            case MARK -> announce(file, Dispute.Kind.DISPUTE);
-            case VOID -> announce(file, Dispute.Kind.VOID);
-            case UPHOLD -> announce(file, Dispute.Kind.UPHOLD);
+            case MARK -> announce(dispute, item, Dispute.Kind.DISPUTE);
+            case VOID -> announce(dispute, item, Dispute.Kind.VOID);
+            case UPHOLD -> announce(dispute, item, Dispute.Kind.UPHOLD);
             case ACCEPT -> {
-                claimRightRepository.grant(file.item(), dispute.buyerKey());
-                ownerDisputeRepository.close(dispute, DisputeCase.Outcome.ACCEPTED);
+                claimRightRepository.grant(item, dispute.getBuyerKey().orElseThrow());
+                dispute.close(DisputeCase.Outcome.ACCEPTED);
             }
-            case DECLINE -> ownerDisputeRepository.close(dispute, DisputeCase.Outcome.DECLINED);
+            case DECLINE -> dispute.close(DisputeCase.Outcome.DECLINED);
         }
         return OwnerAnswer.of(step);
     }
 
-    private void announce(DisputeFile file, Dispute.Kind kind) {
-        long outboxId = relay.announce(
-                file.item(), unitOfWork.user(), new Dispute(kind, file.item().name()));
-        ownerDisputeRepository.setSubmission(outboxId, file.dispute().id());
+    private void announce(DisputeCase dispute, OwnableItem item, Dispute.Kind kind) {
+        dispute.noteAnnouncement(relay.announce(item, unitOfWork.user(), new Dispute(kind, item.name())));
     }
 }

@@ -20,10 +20,10 @@ public enum DisputeStep {
     /** The steps that the record allows now. A case stays open as long as the mark, so that the mark is not forgotten. */
     static List<DisputeStep> possible(DisputeCase dispute, OwnableItem item) {
         Optional<Owner.Registration> registration = item.verdict().owner().map(Owner::registration);
-        if (dispute.decision() != DisputeCase.Outcome.OPEN) {
+        if (dispute.getDecision() != DisputeCase.Outcome.OPEN) {
             return List.of();
         } else if (registration.isEmpty()) {
-            return dispute.buyerKey().isEmpty()
+            return dispute.getBuyerKey().isEmpty()
                             || ClaimingItems.obstacle(item.verdict()).isPresent()
                     ? List.of(DECLINE)
                     : List.of(ACCEPT, DECLINE);

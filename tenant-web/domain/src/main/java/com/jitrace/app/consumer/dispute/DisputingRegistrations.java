@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.dispute;
 
+import com.jitrace.app.consumer.ownership.ClaimRightRepository;
 import com.jitrace.app.consumer.ownership.ClaimingItems;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
@@ -8,6 +9,7 @@ import com.jitrace.app.consumer.ownership.OwnerRelay;
 import com.jitrace.app.consumer.ownership.OwnerRequest;
 import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.sync.readmodel.Owner;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,8 +26,8 @@ public class DisputingRegistrations {
     private final ClaimingItems claiming;
     private final Events events;
     private final Ids ids;
-    private final DisputeQueries disputeQueries;
     private final OwnerDisputeRepository ownerDisputeRepository;
+    private final ClaimRightRepository claimRightRepository;
 
     @Inject
     DisputingRegistrations(
@@ -33,14 +35,14 @@ public class DisputingRegistrations {
             ClaimingItems claiming,
             Events events,
             Ids ids,
-            DisputeQueries disputeQueries,
-            OwnerDisputeRepository ownerDisputeRepository) {
+            OwnerDisputeRepository ownerDisputeRepository,
+            ClaimRightRepository claimRightRepository) {
         this.relay = relay;
         this.claiming = claiming;
         this.events = events;
         this.ids = ids;
-        this.disputeQueries = disputeQueries;
         this.ownerDisputeRepository = ownerDisputeRepository;
+        this.claimRightRepository = claimRightRepository;
     }
 
     /** "I bought this new". It changes nothing in public, because any former owner knows the hidden code too. */
@@ -59,20 +61,20 @@ public class DisputingRegistrations {
 
     private OwnerAnswer<DisputeCase.Outcome> store(OwnableItem item, String key, String words) {
         Optional<DisputeCase.Outcome> running =
-                ownerDisputeRepository.outcome(item, key).filter(outcome -> outcome != DisputeCase.Outcome.DECLINED);
+                outcome(item, key).filter(outcome -> outcome != DisputeCase.Outcome.DECLINED);
         if (running.isPresent()) {
             return OwnerAnswer.of(running.get());
-        } else if (ownerDisputeRepository.openOf(item).size() >= OPEN_CASES_AN_ITEM_MAX) {
+        } else if (ownerDisputeRepository.openOf(item.id()).size() >= OPEN_CASES_AN_ITEM_MAX) {
             return OwnerRefusal.TOO_OFTEN.answer();
         }
         String id = ids.next();
-        ownerDisputeRepository.insert(id, item, key, words);
+        openCase(id, item, key, words);
         events.publish(new DisputeOpened(id, item.issued().ref(), item.issued().index()));
         return OwnerAnswer.of(DisputeCase.Outcome.OPEN);
     }
 
     public OwnerAnswer<DisputeCase.Outcome> follow(OwnableItem item, String key) {
-        return relay.read(item, () -> ownerDisputeRepository.outcome(item, key))
+        return relay.read(item, () -> outcome(item, key))
                 .map(OwnerAnswer::of)
                 .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
     }
@@ -80,7 +82,7 @@ public class DisputingRegistrations {
     /** Erases the buyer's words. The case stays for the brand to close, because it may have marked the registration. */
     public void eraseWords(OwnableItem item, String key) {
         relay.alone(item, () -> {
-            disputeQueries.eraseBuyerWords(item, key);
+            ofBuyer(item, key).ifPresent(DisputeCase::eraseBuyerWords);
             return true;
         });
     }
@@ -96,12 +98,31 @@ public class DisputingRegistrations {
                         return OwnerRefusal.NOTHING_TO_DO.answer();
                     }
                     // a restore from a backup can lose the case, while the chain keeps the mark
-                    if (ownerDisputeRepository.openOf(item).isEmpty()) {
-                        ownerDisputeRepository.insert(ids.next(), item, "", "");
+                    if (ownerDisputeRepository.openOf(item.id()).isEmpty()) {
+                        openCase(ids.next(), item, "", "");
                     }
-                    disputeQueries.setHolderWords(request.subject().strip(), item.id());
+                    ownerDisputeRepository
+                            .openOf(item.id())
+                            .forEach(dispute -> dispute.answer(request.subject().strip()));
                     return OwnerAnswer.of(owner);
                 }));
+    }
+
+    private void openCase(String id, OwnableItem item, String buyerKey, String words) {
+        ownerDisputeRepository.open(id, item, buyerKey, words);
+        claimRightRepository.noteCodeKnown(item);
+    }
+
+    /** An acceptance that was used, or replaced by another, is over. */
+    private Optional<DisputeCase.Outcome> outcome(OwnableItem item, String key) {
+        return ofBuyer(item, key)
+                .map(DisputeCase::getDecision)
+                .filter(outcome ->
+                        outcome != DisputeCase.Outcome.ACCEPTED || claimRightRepository.isGranted(item, key));
+    }
+
+    private Optional<DisputeCase> ofBuyer(OwnableItem item, String key) {
+        return ownerDisputeRepository.ofBuyer(item.id(), AsciiColumn.searchValue(key));
     }
 
     private static boolean fit(String words) {

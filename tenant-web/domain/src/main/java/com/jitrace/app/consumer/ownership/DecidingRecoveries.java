@@ -5,6 +5,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Sponsors;
 import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.Owner;
@@ -65,7 +66,7 @@ public class DecidingRecoveries {
             return files(() -> ownerRecoveryRepository.oldestUndecided(ROWS_MAX))
                     .count();
         }
-        return unitOfWork.inTransaction(() -> ownerRecoveryRepository.countOpen());
+        return unitOfWork.inTransaction(ownerRecoveryRepository::countUndecided);
     }
 
     private Stream<CaseFile> files(Supplier<List<RecoveryCase>> cases) {
@@ -79,17 +80,20 @@ public class DecidingRecoveries {
 
     private Stream<CaseFile> files(OrganisationId brand, Supplier<List<RecoveryCase>> cases) {
         return unitOfWork.inDatabaseOf(brand, cases).stream()
-                .flatMap(one -> items.find(one.code()).stream()
-                        .map(item ->
-                                new CaseFile(one, item, relay.read(item, () -> one.stage(ownershipQueries, item)))));
+                .flatMap(one -> items.find(one.getCode()).stream()
+                        .map(item -> new CaseFile(
+                                one,
+                                item,
+                                relay.read(
+                                        item,
+                                        () -> one.stage(
+                                                item, submission -> ownershipQueries.isOnItsWay(submission, item))))));
     }
 
     public OwnerAnswer<RecoveryCase.Stage> decide(String id, boolean announce) {
         SignedIn who = unitOfWork.user();
         Caller.requireRecentFactor();
-        Optional<CaseFile> file = files(
-                        () -> ownerRecoveryRepository.findUndecided(id).stream().toList())
-                .findFirst();
+        Optional<CaseFile> file = files(() -> undecided(id).stream().toList()).findFirst();
         if (file.isEmpty()) {
             return OwnerRefusal.NOTHING_TO_DO.answer();
         }
@@ -106,23 +110,29 @@ public class DecidingRecoveries {
         if (announce && who.has(Role.OPERATOR) && !isSecond(who, item, id)) {
             return OwnerRefusal.SECOND_OPERATOR.answer();
         }
-        RecoveryCase.Stage decision = announce ? RecoveryCase.Stage.ANNOUNCED : RecoveryCase.Stage.DECLINED;
         RecoveryNotice notice =
-                new RecoveryNotice(item.name(), file.get().request().key(), Optional.empty());
+                new RecoveryNotice(item.name(), file.get().request().getNewKey(), Optional.empty());
         return relay.alone(item, () -> {
-            if (ownerRecoveryRepository.findUndecided(id).isEmpty()) {
+            Optional<RecoveryCase> current = undecided(id);
+            if (current.isEmpty()) {
                 return OwnerRefusal.NOTHING_TO_DO.answer();
+            } else if (!announce) {
+                current.get().decline();
+                return OwnerAnswer.of(RecoveryCase.Stage.DECLINED);
             }
-            long outboxId = announce ? relay.announce(item, who, notice) : 0;
-            ownerRecoveryRepository.decide(id, decision, outboxId);
-            return OwnerAnswer.of(decision);
+            current.get().announce(relay.announce(item, who, notice));
+            return OwnerAnswer.of(RecoveryCase.Stage.ANNOUNCED);
         });
+    }
+
+    private Optional<RecoveryCase> undecided(String id) {
+        return ownerRecoveryRepository.findUndecided(AsciiColumn.searchValue(id));
     }
 
     /** Notes the first operator's yes; true for that of another person. */
     private boolean isSecond(SignedIn operator, OwnableItem item, String caseId) {
-        List<String> first =
-                relay.alone(item, () -> ownerRecoveryRepository.noteFirstOperator(caseId, operator.accountId()));
+        Optional<String> first =
+                relay.alone(item, () -> undecided(caseId).map(open -> open.approveAs(operator.accountId())));
         return first.stream()
                 .anyMatch(id -> !id.equals(operator.accountId())
                         && !sponsors.anotherMustDecide(operator, id, Set.of(Role.OPERATOR)));

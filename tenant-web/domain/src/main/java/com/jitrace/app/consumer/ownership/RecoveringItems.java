@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Ids;
 import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.chain.entry.Recovery;
@@ -20,6 +21,7 @@ public class RecoveringItems {
     private final LeftBrands left;
     private final Ids ids;
     private final OwnerRecoveryRepository ownerRecoveryRepository;
+    private final OwnershipQueries ownershipQueries;
 
     @Inject
     RecoveringItems(
@@ -27,12 +29,14 @@ public class RecoveringItems {
             ClaimingItems claiming,
             LeftBrands left,
             Ids ids,
-            OwnerRecoveryRepository ownerRecoveryRepository) {
+            OwnerRecoveryRepository ownerRecoveryRepository,
+            OwnershipQueries ownershipQueries) {
         this.relay = relay;
         this.claiming = claiming;
         this.left = left;
         this.ids = ids;
         this.ownerRecoveryRepository = ownerRecoveryRepository;
+        this.ownershipQueries = ownershipQueries;
     }
 
     /** Opens a case; one for the same key that was declined or stopped begins again. */
@@ -46,8 +50,7 @@ public class RecoveringItems {
         return item.owner()
                 .then(owner -> claiming.checkHiddenCode(item, hiddenCode))
                 .then(known -> relay.alone(item, () -> {
-                    Optional<RecoveryCase.Stage> running = ownerRecoveryRepository
-                            .stage(item, key)
+                    Optional<RecoveryCase.Stage> running = stage(item, key)
                             .filter(stage ->
                                     stage != RecoveryCase.Stage.DECLINED && stage != RecoveryCase.Stage.STOPPED);
                     return running.map(OwnerAnswer::of).orElseGet(() -> open(item, key, words));
@@ -55,23 +58,29 @@ public class RecoveringItems {
     }
 
     private OwnerAnswer<RecoveryCase.Stage> open(OwnableItem item, String key, String words) {
-        if (ownerRecoveryRepository.openOfItem(item.id()).size() >= OPEN_MAX) {
+        if (ownerRecoveryRepository.countUndecidedOf(item.id()) >= OPEN_MAX) {
             return OwnerRefusal.TOO_OFTEN.answer();
         }
-        ownerRecoveryRepository.store(ids.next(), item, key, words.strip());
+        ownerRecoveryRepository.open(ids.next(), item, key, words.strip());
         return OwnerAnswer.of(RecoveryCase.Stage.ASKED);
     }
 
     public OwnerAnswer<RecoveryCase.Stage> follow(OwnableItem item, String key) {
-        return relay.read(item, () -> ownerRecoveryRepository.stage(item, key))
+        return relay.read(item, () -> stage(item, key))
                 .map(OwnerAnswer::of)
                 .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
+    }
+
+    private Optional<RecoveryCase.Stage> stage(OwnableItem item, String key) {
+        return ownerRecoveryRepository
+                .find(item.id(), AsciiColumn.searchValue(key))
+                .map(found -> found.stage(item, submission -> ownershipQueries.isOnItsWay(submission, item)));
     }
 
     /** Takes a case back with its words. Until the brand announces the key, only the person who asked knows it. */
     public void withdraw(OwnableItem item, String key) {
         relay.alone(item, () -> {
-            ownerRecoveryRepository.deleteOpen(item.id(), key);
+            ownerRecoveryRepository.deleteUndecided(item.id(), AsciiColumn.searchValue(key));
             return true;
         });
     }

@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjects;
@@ -16,6 +17,7 @@ import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,57 +90,58 @@ public class GrantingPassportAccess {
         if (!faults.isEmpty()) {
             return new NotGranted(faults);
         }
-        long now = unitOfWork.now();
+        String id = unitOfWork.newId();
+        String key = Secrets.random(random);
         PassportGrant grant = new PassportGrant(
-                unitOfWork.newId(),
+                id,
+                Secrets.sha256(key),
                 holder.strip(),
                 Audience.valueOf(audience),
-                covered.map(one -> (one.productName() + " " + one.qualifier()).strip())
-                        .orElse(""),
-                now,
-                now + Duration.ofDays(days).toMillis(),
+                covered,
+                now(),
+                Duration.ofDays(days),
                 grantor.orElseThrow());
-        String key = Secrets.random(random);
         return unitOfWork.inTransaction(() -> {
-            passportGrantRepository.insert(grant, key, audience, covered, now);
-            log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.PASSPORT_GRANTED, grant.holder());
+            passportGrantRepository.add(grant);
+            log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.PASSPORT_GRANTED, grant.getHolder());
             return new Granted(grant, key);
         });
     }
 
     /** Those in force whose holder has this text, newest first. */
     public List<PassportGrant> list(String text, int offset) {
-        return unitOfWork.inTransaction(() -> passportGrantRepository.list(unitOfWork.now(), text, ROWS_MAX, offset));
+        return unitOfWork.inTransaction(() -> passportGrantRepository.list(text, now(), offset, ROWS_MAX));
     }
 
     /** Whether it opens nothing until an administrator confirms it. */
     public boolean isSuspended(PassportGrant grant) {
-        return !grantorQueries.holds(grant.grantor());
+        return !grantorQueries.holds(grant.getGrantor());
     }
 
     /** The user takes the grant over, and its key works again. False when it has expired or was revoked. */
     public boolean confirm(String id) {
         Caller.requireRecentFactor();
         Grantor grantor = grantorQueries.required(unitOfWork.user());
-        return change(
-                id,
-                grant -> passportGrantRepository.setGrantor(grant.id(), grantor),
-                SecurityEvent.Kind.PASSPORT_GRANTED);
+        return change(id, grant -> grant.passTo(grantor), SecurityEvent.Kind.PASSPORT_GRANTED);
     }
 
     /** False when no such grant is in force. */
     public boolean revoke(String id) {
-        return change(id, grant -> passportGrantRepository.revoke(grant.id()), SecurityEvent.Kind.PASSPORT_REVOKED);
+        return change(id, PassportGrant::revoke, SecurityEvent.Kind.PASSPORT_REVOKED);
     }
 
     private boolean change(String id, Consumer<PassportGrant> change, SecurityEvent.Kind kind) {
         return unitOfWork.inTransaction(() -> {
-            List<PassportGrant> found = passportGrantRepository.lock(unitOfWork.now(), id);
-            for (PassportGrant grant : found) {
+            Optional<PassportGrant> found = passportGrantRepository.lock(AsciiColumn.searchValue(id), now());
+            found.ifPresent(grant -> {
                 change.accept(grant);
-                log.recordInTransaction(unitOfWork.user(), kind, grant.holder());
-            }
-            return !found.isEmpty();
+                log.recordInTransaction(unitOfWork.user(), kind, grant.getHolder());
+            });
+            return found.isPresent();
         });
+    }
+
+    private Instant now() {
+        return Instant.ofEpochMilli(unitOfWork.now());
     }
 }

@@ -1,96 +1,44 @@
 package com.jitrace.app.passport.grant;
 
-import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.GrantorFactQueries;
-import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.passport.subject.PassportSubject;
-import com.jitrace.app.passport.version.Audience;
-import jakarta.enterprise.context.Dependent;
-import jakarta.inject.Inject;
+import com.jitrace.app.organisation.persistence.RowLocks;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
+import org.hibernate.annotations.processing.HQL;
+import org.hibernate.query.SelectionQuery;
 
-/** Reads and writes the table {@code passport_grant} in the open database. */
-@Dependent
-class PassportGrantRepository {
+/** The grants in the open database. Each query finds only those that are in force at a time. */
+interface PassportGrantRepository {
+    Session session();
 
-    private final Session session;
-
-    @Inject
-    PassportGrantRepository(Session session) {
-        this.session = session;
+    default void add(PassportGrant grant) {
+        session().persist(grant);
     }
 
-    List<PassportGrant> inForce(long now, Sql which) {
-        return Sql.of(
-                        "SELECT id, holder, audience, subject_name, created_at, ends_at, " + Grantor.COLUMNS
-                                + " FROM passport_grant WHERE revoked = 0 AND ends_at > ? AND ?",
-                        now,
-                        which)
-                .list(
-                        session,
-                        row -> new PassportGrant(
-                                row.getString("id"),
-                                row.getString("holder"),
-                                Audience.valueOf(row.getString("audience")),
-                                row.getString("subject_name"),
-                                row.getLong("created_at"),
-                                row.getLong("ends_at"),
-                                Grantor.read(row)));
+    /** Those whose holder has this text, newest first. */
+    default List<PassportGrant> list(String text, Instant now, int skipped, int rowsMax) {
+        return withHolderLike("%" + text.replaceAll("[!%_]", "!$0") + "%", now, skipped, rowsMax);
     }
 
-    void insert(PassportGrant grant, String key, String audience, Optional<PassportSubject> covered, long now) {
-        Sql.of(
-                        "INSERT INTO passport_grant (id, token_hash, holder, audience, subject, subject_name, created_at, ends_at, revoked, "
-                                + Grantor.COLUMNS + ") VALUES (?, 0, ?)",
-                        List.of(
-                                grant.id(),
-                                Secrets.sha256(key),
-                                grant.holder(),
-                                audience,
-                                covered.map(PassportSubject::key).orElse(""),
-                                grant.covers(),
-                                now,
-                                grant.endsAt()),
-                        GrantorFactQueries.values(grant.grantor()))
-                .execute(session);
+    @HQL("from PassportGrant where not revoked and endsAt > :now and holder like :pattern escape '!'"
+            + " order by createdAt desc, id limit :rowsMax offset :skipped")
+    List<PassportGrant> withHolderLike(String pattern, Instant now, int skipped, int rowsMax);
+
+    @HQL("from PassportGrant where not revoked and endsAt > :now and id = :id")
+    SelectionQuery<PassportGrant> withId(String id, Instant now);
+
+    default Optional<PassportGrant> lock(String id, Instant now) {
+        return RowLocks.lockAll(session(), PassportGrant.class, withId(id, now)).stream()
+                .findFirst();
     }
 
-    List<PassportGrant> list(long now, String text, int rowsMax, int offset) {
-        return inForce(
-                now,
-                Sql.of(
-                        "holder LIKE ? ORDER BY created_at DESC, id LIMIT ? OFFSET ?",
-                        Sql.containing(text),
-                        rowsMax,
-                        offset));
-    }
+    /** The grant of this key, if it is for all passports or one of these subjects. */
+    @HQL(
+            "from PassportGrant where not revoked and endsAt > :now and tokenHash = :tokenHash and (subject = '' or subject in :subjects)")
+    Optional<PassportGrant> findByToken(String tokenHash, List<String> subjects, Instant now);
 
-    List<PassportGrant> lock(long now, String id) {
-        return inForce(now, Sql.of("id = ? FOR UPDATE", Sql.ascii(id)));
-    }
-
-    List<PassportGrant> findByToken(String key, PassportSubject subject, long now) {
-        Sql ofKey = Sql.of(
-                "token_hash = ? AND (subject = '' OR subject IN (?))", Secrets.sha256(key.strip()), subject.keys());
-        return inForce(now, ofKey);
-    }
-
-    List<Grantor> grantors(long now) {
-        return Sql.of(
-                        "SELECT DISTINCT " + Grantor.COLUMNS + " FROM passport_grant WHERE revoked = 0 AND ends_at > ?",
-                        now)
-                .list(session, Grantor::read);
-    }
-
-    void setGrantor(String id, Grantor grantor) {
-        Sql.of("UPDATE passport_grant SET ? WHERE id = ?", GrantorFactQueries.assignments(grantor), id)
-                .execute(session);
-    }
-
-    void revoke(String id) {
-        Sql.of("UPDATE passport_grant SET revoked = 1 WHERE id = ?", id).execute(session);
-    }
+    @HQL("select distinct accountId, generation, keyLine from PassportGrant where not revoked and endsAt > :now")
+    List<Grantor> grantors(Instant now);
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.passport.grant;
 
+import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.grantor.LastingAccess;
@@ -37,11 +38,12 @@ public class PassportKeys implements LastingAccess {
     public Optional<Audience> audience(String key, PassportSubject subject) {
 
         return databases
-                .readOnly(subject.brand(), () -> passportGrantRepository.findByToken(key, subject, clock.millis()))
-                .stream()
-                .filter(grant -> grantorQueries.holds(grant.grantor()))
-                .map(PassportGrant::audience)
-                .findFirst();
+                .readOnly(
+                        subject.brand(),
+                        () -> passportGrantRepository.findByToken(
+                                Secrets.sha256(key.strip()), subject.keys(), clock.instant()))
+                .filter(grant -> grantorQueries.holds(grant.getGrantor()))
+                .map(PassportGrant::getAudience);
     }
 
     @Override
@@ -56,6 +58,6 @@ public class PassportKeys implements LastingAccess {
 
     @Override
     public List<Grantor> grantors(OrganisationId organisation) {
-        return databases.readOnly(organisation, () -> passportGrantRepository.grantors(clock.millis()));
+        return databases.readOnly(organisation, () -> passportGrantRepository.grantors(clock.instant()));
     }
 }

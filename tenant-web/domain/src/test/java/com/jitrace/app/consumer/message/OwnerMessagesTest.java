@@ -170,7 +170,7 @@ class OwnerMessagesTest {
                 .findFirst()
                 .orElseThrow()
                 .dispute()
-                .id();
+                .getId();
         done(channel.asBrand(() -> deciding.decide(id, DisputeStep.MARK)));
         messages.send();
         assertThat(holder.take()).singleElement().asString().contains("DISPUTE");

@@ -145,7 +145,7 @@ class DisputesTest {
         assertThat(DISPUTING.answer(buyer.item(), cheat.request("dispute", "I admit it")))
                 .isEqualTo(OwnerRefusal.SIGNATURE.answer());
         done(DISPUTING.answer(buyer.item(), buyer.request("dispute", "Receipt 18")));
-        assertThat(onFile(cheat).holderWords()).isEqualTo("Receipt 18");
+        assertThat(onFile(cheat).getHolderWords()).isEqualTo("Receipt 18");
         assertThat(buyer.item().verdict().owner().orElseThrow().registration().voidableFrom())
                 .isEmpty();
 
@@ -153,7 +153,8 @@ class DisputesTest {
         done(decide(id, DisputeStep.DECLINE));
 
         assertThat(buyer.owns()).isTrue();
-        assertThat(onFile(cheat).holderWords() + onFile(cheat).buyerWords()).isEmpty();
+        assertThat(onFile(cheat).getHolderWords() + onFile(cheat).getBuyerWords())
+                .isEmpty();
         assertThat(done(DISPUTING.follow(cheat.item(), cheat.key()))).isEqualTo(DisputeCase.Outcome.DECLINED);
     }
 
@@ -218,7 +219,7 @@ class DisputesTest {
         assertThat(rival.as(Role.BRAND_ADMIN, () -> DECIDING.decide(id, DisputeStep.MARK)))
                 .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
         DISPUTING.eraseWords(buyer.item(), buyer.key());
-        assertThat(onFile(buyer).buyerWords()).isEmpty();
+        assertThat(onFile(buyer).getBuyerWords()).isEmpty();
     }
 
     private void takeBack() {
@@ -237,13 +238,13 @@ class DisputesTest {
 
     private static String open(TestOwner person) {
         done(DISPUTING.open(person.item(), hiddenCode(person), person.key(), "Receipt 17"));
-        return onFile(person).id();
+        return onFile(person).getId();
     }
 
     private static DisputeCase onFile(TestOwner person) {
         return WINE.asBrand(() -> DECIDING.page(0)).stream()
                 .map(DecidingDisputes.DisputeFile::dispute)
-                .filter(one -> one.buyerKey().equals(person.key()))
+                .filter(one -> one.getBuyerKey().equals(Optional.of(person.key())))
                 .findFirst()
                 .orElseThrow();
     }

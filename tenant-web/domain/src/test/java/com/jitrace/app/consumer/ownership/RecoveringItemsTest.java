@@ -40,14 +40,14 @@ class RecoveringItemsTest {
     private RecoveryCase onFile() {
         return BAGS.asBrand(deciding::all).stream()
                 .map(DecidingRecoveries.CaseFile::request)
-                .filter(one -> one.key().equals(next.key()))
+                .filter(one -> one.getNewKey().equals(next.key()))
                 .findFirst()
                 .orElseThrow();
     }
 
     private String asked() {
         done(recovering.ask(next.item(), HiddenCodes.of(next.item().issued()), next.key(), "receipt 17"));
-        return onFile().id();
+        return onFile().getId();
     }
 
     private void announce() {
@@ -66,7 +66,7 @@ class RecoveringItemsTest {
     @Test
     void anAnnouncedKeyWarnsReadersAndCountsAfterFourteenDays() {
         announce();
-        assertThat(onFile().words()).isEmpty();
+        assertThat(onFile().getWords()).isEmpty();
         assertThat(new Wording(next.item().verdict(), Texts.in(Language.ENGLISH)).notes())
                 .anyMatch(note -> note.startsWith("A new key is announced"));
         assertThat(finish()).isEqualTo(OwnerRefusal.RECOVERY_NOT_DUE.answer());
@@ -107,7 +107,7 @@ class RecoveringItemsTest {
         TestOwner heir = TestOwner.of(made.code(0));
         done(heir.another().claim());
         done(recovering.ask(heir.item(), HiddenCodes.of(heir.item().issued()), heir.key(), "receipt 18"));
-        String id = made.asBrand(deciding::all).getFirst().request().id();
+        String id = made.asBrand(deciding::all).getFirst().request().getId();
         TestOrganisation operators = TestOrganisation.operator(APPLICATION);
         assertThat(operators.as(Role.OPERATOR, () -> deciding.decide(id, true)))
                 .isEqualTo(OwnerRefusal.NOTHING_TO_DO.answer());
@@ -142,7 +142,7 @@ class RecoveringItemsTest {
         done(heir.another().claim());
         done(recovering.ask(heir.item(), HiddenCodes.of(heir.item().issued()), heir.key(), "receipt 19"));
 
-        String id = made.asBrand(deciding::all).getFirst().request().id();
+        String id = made.asBrand(deciding::all).getFirst().request().getId();
         assertThat(TestOrganisation.operator(APPLICATION).as(Role.OPERATOR, () -> deciding.decide(id, true)))
                 .isEqualTo(OwnerRefusal.SECOND_OPERATOR.answer());
     }

@@ -81,7 +81,7 @@ public class DisputesPage implements WorkWaiting {
     /** Where the case stands, and what to do next. */
     public String state(DecidingDisputes.DisputeFile file) {
         if (file.steps().isEmpty()) {
-            return shell.say("disputes.state." + file.dispute().decision());
+            return shell.say("disputes.state." + file.dispute().getDecision());
         }
         Optional<Owner.Registration> registration =
                 file.item().verdict().owner().map(Owner::registration);

@@ -62,7 +62,7 @@ public class RecoveriesPage implements WorkWaiting {
     /** A seller keeps the hidden code and the receipt, so an item that was handed on needs a confirmation. */
     public @Nullable String announce(String id) {
         if (here.text("confirmed-" + id).isEmpty()
-                && all().stream().anyMatch(file -> file.request().id().equals(id) && isHandedOn(file))) {
+                && all().stream().anyMatch(file -> file.request().getId().equals(id) && isHandedOn(file))) {
             return shell.refuse(shell.say("disputes.unconfirmed"));
         }
         return told(deciding.decide(id, true));

@@ -54,7 +54,7 @@ public class PassportKeysPage {
     }
 
     public String audienceOf(PassportGrant grant) {
-        return shell.say("passports.audience." + grant.audience());
+        return shell.say("passports.audience." + grant.getAudience());
     }
 
     /** The key that this request has made, or "". */

@@ -55,11 +55,11 @@ public class PassportGrantsResource {
             Optional<SecretText> token) {
         static PassportGrantAnswer of(PassportGrant grant, boolean suspended, Optional<SecretText> token) {
             return new PassportGrantAnswer(
-                    grant.id(),
-                    grant.holder(),
-                    grant.audience().name(),
-                    grant.covers(),
-                    grant.endsAt(),
+                    grant.getId(),
+                    grant.getHolder(),
+                    grant.getAudience().name(),
+                    grant.getSubjectName(),
+                    grant.getEndsAt().toEpochMilli(),
                     suspended,
                     token);
         }
