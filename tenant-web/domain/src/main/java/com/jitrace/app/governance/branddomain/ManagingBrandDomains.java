@@ -80,7 +80,7 @@ public class ManagingBrandDomains {
                 if (all.size() >= DOMAINS_MAX) {
                     return List.of(FieldFault.of("", "domain.too-many", DOMAINS_MAX));
                 }
-                brandDomainRepository.insert(brand(), name, "jitrace-proof=" + unitOfWork.newId());
+                brandDomainRepository.add(new BrandDomain(brand(), name, "jitrace-proof=" + unitOfWork.newId()));
             }
             return List.of();
         });
@@ -89,25 +89,28 @@ public class ManagingBrandDomains {
     /** Looks for the token. A validated name stays validated. */
     public List<FieldFault> validate(String name) {
         Optional<BrandDomain> found = BrandDomain.named(all(), name);
-        if (found.isEmpty() || found.get().state() != DomainState.ADDED) {
+        if (found.isEmpty() || found.get().getState() != DomainState.ADDED) {
             return found.isEmpty() ? UNKNOWN : List.of();
         }
         BrandDomain domain = found.get();
-        if (SEARCHES.work(() -> tokens.look(domain.name(), domain.token())).isEmpty()) {
-            return List.of(FieldFault.of("", "domain.no-token", domain.name()));
+        if (SEARCHES.work(() -> tokens.look(domain.getName(), domain.getToken()))
+                .isEmpty()) {
+            return List.of(FieldFault.of("", "domain.no-token", domain.getName()));
         }
-        List<FieldFault> faults = change(SecurityEvent.Kind.DOMAIN_VALIDATED, domain.name(), all -> {
-            if (!all.contains(domain)) {
+        List<FieldFault> faults = change(SecurityEvent.Kind.DOMAIN_VALIDATED, domain.getName(), all -> {
+            Optional<BrandDomain> current = BrandDomain.named(all, name)
+                    .filter(one -> one.getToken().equals(domain.getToken()) && one.getState() == DomainState.ADDED);
+            if (current.isEmpty()) {
                 return UNKNOWN;
             }
-            if (brandDomainRepository.isValidated(domain.name())) {
+            if (brandDomainRepository.isValidated(domain.getName())) {
                 return List.of(FieldFault.of("", "domain.taken"));
             }
-            brandDomainRepository.moveTo(domain, brand(), DomainState.VALIDATED);
+            current.get().validate();
             return List.of();
         });
         if (faults.isEmpty()) {
-            publish(CustomerNews.toOperators(domain.token(), "domain.validated", domain.name()));
+            publish(CustomerNews.toOperators(domain.getToken(), "domain.validated", domain.getName()));
         }
         return faults;
     }
@@ -120,10 +123,8 @@ public class ManagingBrandDomains {
             if (!name.isEmpty() && chosen.filter(BrandDomain::isReached).isEmpty()) {
                 return chosen.isEmpty() ? UNKNOWN : List.of(FieldFault.of("", "domain.not-reached"));
             }
-            all.stream()
-                    .filter(BrandDomain::mayBePrinted)
-                    .forEach(one -> brandDomainRepository.moveTo(one, brand(), DomainState.PRINTED));
-            chosen.ifPresent(one -> brandDomainRepository.moveTo(one, brand(), DomainState.ON_LABELS));
+            all.forEach(BrandDomain::takeOffLabels);
+            chosen.ifPresent(BrandDomain::putOnLabels);
             return List.of();
         });
         if (faults.isEmpty() && !name.isEmpty()) {
@@ -139,7 +140,7 @@ public class ManagingBrandDomains {
             if (domain.isEmpty() || domain.get().mayBePrinted()) {
                 return domain.isEmpty() ? UNKNOWN : List.of(FieldFault.of("", "domain.printed"));
             }
-            brandDomainRepository.delete(domain.get(), brand());
+            brandDomainRepository.delete(domain.get());
             return List.of();
         });
     }

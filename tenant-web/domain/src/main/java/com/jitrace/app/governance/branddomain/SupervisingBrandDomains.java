@@ -48,7 +48,7 @@ public class SupervisingBrandDomains {
         Caller.requireRecentFactor();
         boolean removed = unitOfWork.inControlDatabase(() -> {
             Optional<BrandDomain> domain = BrandDomain.named(brandDomainRepository.lockOfBrand(customer.id()), name);
-            domain.ifPresent(one -> brandDomainRepository.delete(one, customer.id()));
+            domain.ifPresent(brandDomainRepository::delete);
             return domain.isPresent();
         });
         if (removed) {

@@ -43,14 +43,14 @@ public class DomainPage {
 
     public String nameOnLabels() {
         return all().stream()
-                .filter(one -> one.state() == BrandDomain.DomainState.ON_LABELS)
-                .map(BrandDomain::name)
+                .filter(one -> one.getState() == BrandDomain.DomainState.ON_LABELS)
+                .map(BrandDomain::getName)
                 .findFirst()
                 .orElseGet(platform::host);
     }
 
     public String testAddress(BrandDomain domain) {
-        return served.testAddress(domain.name());
+        return served.testAddress(domain.getName());
     }
 
     public @Nullable String add() {

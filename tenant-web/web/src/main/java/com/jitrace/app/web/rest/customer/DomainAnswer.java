@@ -11,6 +11,6 @@ public record DomainAnswer(
 
         BrandDomain.DomainState state) {
     static DomainAnswer of(BrandDomain domain) {
-        return new DomainAnswer(domain.name(), domain.token(), domain.state());
+        return new DomainAnswer(domain.getName(), domain.getToken(), domain.getState());
     }
 }
