@@ -14,18 +14,18 @@ interface OwnerDisputeRepository {
     @HQL("from DisputeCase where id = :id")
     Optional<DisputeCase> find(String id);
 
-    @HQL("from DisputeCase where item = :item and decision = OPEN")
+    @HQL("from DisputeCase where item = :item and decision = 'OPEN'")
     List<DisputeCase> openOf(String item);
 
     @HQL("from DisputeCase where item = :item and buyerKey = :buyerKey and buyerKey <> ''")
     Optional<DisputeCase> ofBuyer(String item, String buyerKey);
 
     /** The open cases, oldest first, and then the decided ones, newest first. */
-    @HQL("from DisputeCase order by case when decision = OPEN then 0 else 1 end,"
-            + " case when decision = OPEN then openedAt end, openedAt desc, id limit :rowsMax offset :skipped")
+    @HQL("from DisputeCase order by case when decision = 'OPEN' then 0 else 1 end,"
+            + " case when decision = 'OPEN' then openedAt end, openedAt desc, id limit :rowsMax offset :skipped")
     List<DisputeCase> page(int skipped, int rowsMax);
 
-    @HQL("select count(*) from DisputeCase where decision = OPEN")
+    @HQL("select count(*) from DisputeCase where decision = 'OPEN'")
     long countOpen();
 
     /**

@@ -35,7 +35,7 @@ interface BrandDomainRepository {
     boolean isValidated(String name);
 
     /** Needs no lock, because it moves only a domain that is still in the state before. */
-    @HQL("update BrandDomain set state = REACHED where validatedName = :name and state = VALIDATED")
+    @HQL("update BrandDomain set state = 'REACHED' where validatedName = :name and state = 'VALIDATED'")
     void markReached(String name);
 
     default Map<String, ServedDomains.ServedDomain> served(BaseUrl platform) {

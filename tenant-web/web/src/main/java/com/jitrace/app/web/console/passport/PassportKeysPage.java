@@ -75,7 +75,7 @@ public class PassportKeysPage {
     }
 
     public boolean isSuspended(PassportGrant grant) {
-        return suspended.computeIfAbsent(grant.grantor(), grantor -> granting.isSuspended(grant));
+        return suspended.computeIfAbsent(grant.getGrantor(), grantor -> granting.isSuspended(grant));
     }
 
     public String confirm(String id) {
