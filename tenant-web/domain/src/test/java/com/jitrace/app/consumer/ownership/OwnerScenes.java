@@ -71,10 +71,10 @@ public final class OwnerScenes {
         DecidingRecoveries deciding = APPLICATION.the(DecidingRecoveries.class);
         String id = channel.asBrand(deciding::all).stream()
                 .map(DecidingRecoveries.CaseFile::request)
-                .filter(one -> one.key().equals(asker.key()))
+                .filter(one -> one.getNewKey().equals(asker.key()))
                 .findFirst()
                 .orElseThrow()
-                .id();
+                .getId();
         TestOwner.done(channel.asBrand(() -> deciding.decide(id, true)));
     }
 }
