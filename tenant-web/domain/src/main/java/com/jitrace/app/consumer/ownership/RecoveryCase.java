@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 @Entity
 @Table(name = "owner_recovery")
 @DynamicUpdate
+@SuppressWarnings("UnusedVariable") // queries read some fields
 public class RecoveryCase {
     /** The first three are stored; the others follow from the record. */
     public enum Stage {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 @Entity
 @Table(name = "brand_domain")
 @DynamicUpdate
+@SuppressWarnings("UnusedVariable") // queries read some fields
 public class BrandDomain {
     @Embeddable
     public record Key(String organisationId, String name) implements Serializable {}

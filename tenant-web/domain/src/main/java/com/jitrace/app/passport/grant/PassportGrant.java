@@ -19,6 +19,7 @@ import org.hibernate.annotations.DynamicUpdate;
 @Entity
 @Table(name = "passport_grant")
 @DynamicUpdate
+@SuppressWarnings("UnusedVariable") // queries read some fields
 public class PassportGrant {
     @Id
     private String id;
@@ -67,7 +68,9 @@ public class PassportGrant {
                 .orElse("");
         this.createdAt = createdAt;
         this.endsAt = createdAt.plus(term);
-        passTo(grantor);
+        this.accountId = grantor.accountId();
+        this.generation = grantor.generation();
+        this.keyLine = grantor.keyLine();
     }
 
     /** From now on the key works as long as this grantor holds. */

@@ -77,7 +77,7 @@ public class ListingPassports {
         return unitOfWork.inTransaction(() -> passportListQueries.page(query));
     }
 
-    /** The identifier of a row that {@link #list} gave. */
+    /** The identifier of a row that {@link #page} gave. */
     public ProductIdentifier identifier(PassportRow row) {
         return row.granularity() == Granularity.ITEM
                 ? new ProductIdentifier(
