@@ -7,12 +7,12 @@ import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.governance.territory.TerritoryQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,10 +27,11 @@ import org.hibernate.Session;
  */
 public record CaseFactQueries(
         AlertRangeQueries alertRangeQueries,
-        Factory caseFactQueriesFactory,
-        ItemLineQueries.Factory itemLineQueriesFactory,
+
+        ItemLineQueries itemLineQueries,
         CityCheckQueries cityCheckQueries,
         TerritoryQueries territoryQueries,
+        ItemHistoryQueries itemHistoryQueries,
         Session session,
         Alert alert,
         long now) {
@@ -71,9 +72,9 @@ public record CaseFactQueries(
                                 CheckPlace.read(row.getString("places")),
                                 row.getString("holder")));
         return new CaseItems(
-                itemLineQueriesFactory
-                        .create(alert.finding().partner(), caseFactQueriesFactory.names())
-                        .of(stretches.stream().limit(STRETCHES_MAX).toList()),
+                itemLineQueries.of(
+                        stretches.stream().limit(STRETCHES_MAX).toList(),
+                        alert.finding().partner()),
                 stretches.size() > STRETCHES_MAX);
     }
 
@@ -136,22 +137,15 @@ public record CaseFactQueries(
         if (!goods.isOneItem()) {
             return List.of();
         }
-        Map<String, String> names = caseFactQueriesFactory.names();
-        return Sql.of(
-                        "SELECT IF(captured_at > 0, captured_at, block_time) AS at, act, author, to_party, region FROM rm_event"
-                                + " WHERE ref = ? AND first_index <= ? AND last_index >= ? ORDER BY leaf_index DESC LIMIT ?",
-                        goods.ref(),
-                        goods.index(),
-                        goods.index(),
-                        STEPS_MAX)
-                .list(
-                        session,
-                        row -> new WayStep(
-                                row.getLong("at"),
-                                row.getString("act"),
-                                names.getOrDefault(row.getString("author"), ""),
-                                names.getOrDefault(row.getString("to_party"), ""),
-                                row.getString("region")));
+        Map<String, String> names = itemLineQueries.partyNames();
+        return itemHistoryQueries.newestSteps(goods.ref(), goods.index(), STEPS_MAX).stream()
+                .map(step -> new WayStep(
+                        step.at(),
+                        step.act(),
+                        names.getOrDefault(step.author(), ""),
+                        names.getOrDefault(step.toParty(), ""),
+                        step.region()))
+                .toList();
     }
 
     /** Where the partner may sell the product at this time, in words; "" unless the alert is about goods outside their territory. */
@@ -178,32 +172,35 @@ public record CaseFactQueries(
     @Dependent
     public static class Factory {
         private final AlertRangeQueries alertRangeQueries;
-        private final ItemLineQueries.Factory itemLineQueriesFactory;
+        private final ItemLineQueries itemLineQueries;
         private final CityCheckQueries cityCheckQueries;
         private final TerritoryQueries territoryQueries;
         private final Session session;
+        private final ItemHistoryQueries itemHistoryQueries;
 
         @Inject
         Factory(
                 AlertRangeQueries alertRangeQueries,
-                ItemLineQueries.Factory itemLineQueriesFactory,
+                ItemLineQueries itemLineQueries,
                 CityCheckQueries cityCheckQueries,
                 TerritoryQueries territoryQueries,
-                Session session) {
+                Session session,
+                ItemHistoryQueries itemHistoryQueries) {
             this.alertRangeQueries = alertRangeQueries;
-            this.itemLineQueriesFactory = itemLineQueriesFactory;
+            this.itemLineQueries = itemLineQueries;
             this.cityCheckQueries = cityCheckQueries;
             this.territoryQueries = territoryQueries;
             this.session = session;
+            this.itemHistoryQueries = itemHistoryQueries;
         }
 
         public CaseFactQueries create(Alert alert, long now) {
             return new CaseFactQueries(
                     alertRangeQueries,
-                    this,
-                    itemLineQueriesFactory,
+                    itemLineQueries,
                     cityCheckQueries,
                     territoryQueries,
+                    itemHistoryQueries,
                     session,
                     alert,
                     now);
@@ -218,16 +215,6 @@ public record CaseFactQueries(
                             "SELECT ref, item_index AS first_index, item_index AS last_index FROM item_check_sum WHERE ref = ? AND item_index = ?",
                             ref,
                             index));
-        }
-
-        /** Of the brand and its partners, by party. */
-        Map<String, String> names() {
-            Map<String, String> names = new HashMap<>();
-            Sql.of(
-                            "SELECT party_id, name FROM partner UNION SELECT id, name FROM rm_party WHERE name IS NOT NULL AND id IN (SELECT brand FROM rm_licence)")
-                    .list(session, row -> Map.entry(row.getString("party_id"), row.getString("name")))
-                    .forEach(party -> names.put(party.getKey(), party.getValue()));
-            return names;
         }
     }
 }

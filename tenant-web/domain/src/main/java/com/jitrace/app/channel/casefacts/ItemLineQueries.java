@@ -3,8 +3,8 @@ package com.jitrace.app.channel.casefacts;
 import com.jitrace.app.goods.despatch.DespatchRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.ItemRun;
-import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.sync.readmodel.ItemPackingQueries;
+import com.jitrace.app.sync.readmodel.RightsQueries;
 import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -20,24 +20,42 @@ import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Finds the units and shipments of an alert's items, in the caller's transaction on the brand's database. */
-record ItemLineQueries(
-        DespatchRepository despatchRepository,
-        RunRepository runRepository,
-        Session session,
-        String partner,
-        Map<String, String> names) {
+@Dependent
+class ItemLineQueries {
     record Stretch(String ref, int first, int last, List<CheckPlace> places, String holder) {}
 
     private record Packing(String caseNumber, String palletNumber, ItemLine.Shipment shipment) {
         static final Packing NONE = new Packing("", "", ItemLine.Shipment.NONE);
     }
 
-    List<ItemLine> of(List<Stretch> stretches) {
+    private final DespatchRepository despatchRepository;
+    private final ItemPackingQueries itemPackingQueries;
+    private final Session session;
+
+    @Inject
+    ItemLineQueries(DespatchRepository despatchRepository, ItemPackingQueries itemPackingQueries, Session session) {
+        this.despatchRepository = despatchRepository;
+        this.itemPackingQueries = itemPackingQueries;
+        this.session = session;
+    }
+
+    /** The names of the brand and its partners, by party. */
+    Map<String, String> partyNames() {
+        Map<String, String> names = new HashMap<>();
+        Sql.of("SELECT party_id, name FROM partner UNION ?", RightsQueries.licensedBrands())
+                .list(session, row -> Map.entry(row.getString("party_id"), row.getString("name")))
+                .forEach(party -> names.put(party.getKey(), party.getValue()));
+        return names;
+    }
+
+    /** @param partner whom the lines do not name as their holder, or "" */
+    List<ItemLine> of(List<Stretch> stretches, String partner) {
+        Map<String, String> names = partyNames();
         List<ItemLine> lines = new ArrayList<>();
         stretches.stream()
                 .collect(Collectors.groupingBy(stretch -> List.of(stretch.ref(), stretch.holder())))
                 .values()
-                .forEach(ofOneHolder -> lines.addAll(ofBatchAndHolder(ofOneHolder)));
+                .forEach(ofOneHolder -> lines.addAll(ofBatchAndHolder(ofOneHolder, partner, names)));
         lines.sort(Comparator.comparingLong((ItemLine line) -> line.shipment().at())
                 .thenComparing(ItemLine::palletNumber)
                 .thenComparing(ItemLine::caseNumber)
@@ -46,7 +64,7 @@ record ItemLineQueries(
         return lines;
     }
 
-    private List<ItemLine> ofBatchAndHolder(List<Stretch> stretches) {
+    private List<ItemLine> ofBatchAndHolder(List<Stretch> stretches, String partner, Map<String, String> names) {
         String ref = stretches.getFirst().ref();
         String holder = stretches.getFirst().holder();
         int first = stretches.stream().mapToInt(Stretch::first).min().orElseThrow();
@@ -54,7 +72,7 @@ record ItemLineQueries(
         IndexRanges<List<CheckPlace>> wanted = new IndexRanges<>();
         stretches.forEach(
                 stretch -> wanted.put(new IndexRanges.Range<>(stretch.first(), stretch.last(), stretch.places())));
-        IndexRanges<Packing> packings = packings(ref, first, last, holder);
+        IndexRanges<Packing> packings = packings(ref, first, last, holder, names);
         String holderName = holder.equals(partner) ? "" : names.getOrDefault(holder, "");
         List<ItemLine> lines = new ArrayList<>();
         for (IndexRanges.Range<List<CheckPlace>> stretch : wanted.within(first, last)) {
@@ -87,27 +105,23 @@ record ItemLineQueries(
     }
 
     /** The units of the last shipment to the holder, because cases are often opened later; without a shipment, the present ones. */
-    private IndexRanges<Packing> packings(String ref, int first, int last, String holder) {
+    private IndexRanges<Packing> packings(String ref, int first, int last, String holder, Map<String, String> names) {
         IndexRanges<Packing> packings = new IndexRanges<>();
         packings.put(new IndexRanges.Range<>(first, last, Packing.NONE));
         presentPackings(ref, first, last).forEach(packings::put);
         Map<String, Optional<DespatchAdvice>> numbers = new HashMap<>();
         Sql.of(
                         "SELECT e.first_index, e.last_index, COALESCE(c.sscc, e.prior_unit) AS case_number, IF(e.via_unit = e.prior_unit, '', COALESCE(p.sscc, e.via_unit)) AS pallet_number,"
-                                + " IF(e.captured_at > 0, e.captured_at, e.block_time) AS at, e.author, e.entry FROM rm_event e"
-                                + " LEFT JOIN unit_label c ON c.unit_id = e.prior_unit LEFT JOIN unit_label p ON p.unit_id = e.via_unit"
-                                + " WHERE e.ref = ? AND e.act = 'ship' AND e.first_index <= ? AND e.last_index >= ? AND e.to_party = ? ORDER BY e.leaf_index",
-                        ref,
-                        last,
-                        first,
-                        holder)
+                                + " e.shipped_at, e.author, e.entry FROM (?) e LEFT JOIN unit_label c ON c.unit_id = e.prior_unit"
+                                + " LEFT JOIN unit_label p ON p.unit_id = e.via_unit ORDER BY e.leaf_index",
+                        ItemPackingQueries.shipmentsTo(holder, ref, first, last))
                 .list(session, row -> {
                     Optional<DespatchAdvice> advice =
                             numbers.computeIfAbsent(row.getString("entry"), despatchRepository::adviceOf);
                     return packing(
                             row,
                             new ItemLine.Shipment(
-                                    row.getLong("at"),
+                                    row.getLong("shipped_at"),
                                     names.getOrDefault(row.getString("author"), ""),
                                     advice.map(DespatchAdvice::order).orElse(""),
                                     advice.map(DespatchAdvice::despatch).orElse("")));
@@ -117,13 +131,11 @@ record ItemLineQueries(
     }
 
     private List<IndexRanges.Range<Packing>> presentPackings(String ref, int first, int last) {
-        Sql packed =
-                Sql.of("r.ref = ? AND r.first_index <= ? AND r.last_index >= ? AND r.unit <> ''", ref, last, first);
         Map<String, Packing> byUnit = new HashMap<>();
         Sql.of(
-                        "SELECT u.id, COALESCE(c.sscc, u.id) AS case_number, COALESCE(p.sscc, u.inside) AS pallet_number FROM rm_run r JOIN rm_unit u ON u.id = r.unit"
-                                + " LEFT JOIN unit_label c ON c.unit_id = u.id LEFT JOIN unit_label p ON p.unit_id = u.inside WHERE ?",
-                        packed)
+                        "SELECT u.id, COALESCE(c.sscc, u.id) AS case_number, COALESCE(p.sscc, u.inside) AS pallet_number FROM (?) u"
+                                + " LEFT JOIN unit_label c ON c.unit_id = u.id LEFT JOIN unit_label p ON p.unit_id = u.inside",
+                        ItemPackingQueries.presentUnits(ref, first, last))
                 .list(
                         session,
                         row -> Map.entry(
@@ -133,8 +145,7 @@ record ItemLineQueries(
                                         row.getString("pallet_number"),
                                         ItemLine.Shipment.NONE)))
                 .forEach(unit -> byUnit.put(unit.getKey(), unit.getValue()));
-        return runRepository.unmarkedWhere(packed).stream()
-                .map(ItemRun::run)
+        return itemPackingQueries.packedRuns(ref, first, last).stream()
                 .map(run -> new IndexRanges.Range<>(
                         run.first(), run.last(), byUnit.getOrDefault(run.state().unit(), Packing.NONE)))
                 .toList();
@@ -145,24 +156,5 @@ record ItemLineQueries(
                 row.getInt("first_index"),
                 row.getInt("last_index"),
                 new Packing(row.getString("case_number"), row.getString("pallet_number"), shipment));
-    }
-
-    /** Holds what each {@link ItemLineQueries} needs, so that its callers do not. */
-    @Dependent
-    static class Factory {
-        private final DespatchRepository despatchRepository;
-        private final RunRepository runRepository;
-        private final Session session;
-
-        @Inject
-        Factory(DespatchRepository despatchRepository, RunRepository runRepository, Session session) {
-            this.despatchRepository = despatchRepository;
-            this.runRepository = runRepository;
-            this.session = session;
-        }
-
-        ItemLineQueries create(String partner, Map<String, String> names) {
-            return new ItemLineQueries(despatchRepository, runRepository, session, partner, names);
-        }
     }
 }

@@ -1,83 +1,42 @@
 package com.jitrace.app.consumer.dispute;
 
-import com.jitrace.app.consumer.ownership.ClaimRightRepository;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.chain.entry.ItemName;
-import jakarta.enterprise.context.Dependent;
-import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
+import org.hibernate.annotations.processing.HQL;
 
-/** Reads and writes the table {@code owner_dispute} in the open database. */
-@Dependent
-class OwnerDisputeRepository {
+/** The disputes in the open database. Change them within {@code OwnerRelay.alone}, which locks their item. */
+interface OwnerDisputeRepository {
+    Session session();
 
-    private final Session session;
-    private final ClaimRightRepository.Factory claimRightRepositoryFactory;
+    @HQL("from DisputeCase where id = :id")
+    Optional<DisputeCase> find(String id);
 
-    @Inject
-    OwnerDisputeRepository(Session session, ClaimRightRepository.Factory claimRightRepositoryFactory) {
-        this.session = session;
-        this.claimRightRepositoryFactory = claimRightRepositoryFactory;
-    }
+    @HQL("from DisputeCase where item = :item and decision = 'OPEN'")
+    List<DisputeCase> openOf(String item);
 
-    List<DisputeCase> where(Sql condition) {
-        return Sql.of(
-                        "SELECT id, item, buyer_key, buyer_words, holder_words, opened_at, decision, outbox_id"
-                                + " FROM owner_dispute WHERE ?",
-                        condition)
-                .list(
-                        session,
-                        row -> new DisputeCase(
-                                row.getString(1),
-                                ItemName.parse(row.getString(2)),
-                                row.getString(3),
-                                row.getString(4),
-                                row.getString(5),
-                                row.getLong(6),
-                                DisputeCase.Outcome.valueOf(row.getString(7)),
-                                row.getLong(8)));
-    }
+    @HQL("from DisputeCase where item = :item and buyerKey = :buyerKey and buyerKey <> ''")
+    Optional<DisputeCase> ofBuyer(String item, String buyerKey);
 
-    List<DisputeCase> openOf(OwnableItem item) {
-        return where(Sql.of("item = ? AND decision = 'OPEN'", item.id()));
-    }
+    /** The open cases, oldest first, and then the decided ones, newest first. */
+    @HQL("from DisputeCase order by case when decision = 'OPEN' then 0 else 1 end,"
+            + " case when decision = 'OPEN' then openedAt end, openedAt desc, id limit :rowsMax offset :skipped")
+    List<DisputeCase> page(int skipped, int rowsMax);
 
-    /** Replaces a decided case of the same key. */
-    void insert(String id, OwnableItem item, String buyerKey, String words) {
+    @HQL("select count(*) from DisputeCase where decision = 'OPEN'")
+    long countOpen();
+
+    /**
+     * Replaces a decided case of the same key.
+     *
+     * @param buyerKey "" if no buyer opens it
+     */
+    default void open(String id, OwnableItem item, String buyerKey, String words) {
         Sql.of(
                         "REPLACE INTO owner_dispute (id, item, buyer_key, buyer_words, opened_at, decision) VALUES (?, 'OPEN')",
                         List.of(id, item.id(), buyerKey, words, item.now()))
-                .execute(session);
-        claimRightRepositoryFactory.create(item).noteCodeKnown();
-    }
-
-    void close(DisputeCase disputeCase, DisputeCase.Outcome outcome) {
-        Sql.of(
-                        "UPDATE owner_dispute SET decision = ?, buyer_words = '', holder_words = '' WHERE id = ?",
-                        outcome.name(),
-                        disputeCase.id())
-                .execute(session);
-    }
-
-    /** An acceptance that was used, or replaced by another, is over. */
-    Optional<DisputeCase.Outcome> outcome(OwnableItem item, String key) {
-        return where(DisputeQueries.ofBuyer(item, key)).stream()
-                .map(DisputeCase::decision)
-                .filter(outcome -> outcome != DisputeCase.Outcome.ACCEPTED
-                        || claimRightRepositoryFactory.create(item).isGranted(key))
-                .findFirst();
-    }
-
-    long countOpen() {
-        return Sql.of("SELECT COUNT(*) FROM owner_dispute WHERE decision = 'OPEN'")
-                .number(session);
-    }
-
-    void setSubmission(long outboxId, String disputeCaseId) {
-        Sql.of("UPDATE owner_dispute SET outbox_id = ? WHERE id = ?", outboxId, disputeCaseId)
-                .execute(session);
+                .execute(session());
     }
 }

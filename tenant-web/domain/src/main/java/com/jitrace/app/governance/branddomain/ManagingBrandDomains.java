@@ -40,7 +40,6 @@ public class ManagingBrandDomains {
     private final ServedDomains served;
     private final SecurityLog log;
     private final Events events;
-    private final BrandDomainQueries brandDomainQueries;
     private final BrandDomainRepository brandDomainRepository;
     private final SuspensionQueries suspensionQueries;
 
@@ -51,7 +50,6 @@ public class ManagingBrandDomains {
             ServedDomains served,
             SecurityLog log,
             Events events,
-            BrandDomainQueries brandDomainQueries,
             BrandDomainRepository brandDomainRepository,
             SuspensionQueries suspensionQueries) {
         this.unitOfWork = unitOfWork;
@@ -59,7 +57,6 @@ public class ManagingBrandDomains {
         this.served = served;
         this.log = log;
         this.events = events;
-        this.brandDomainQueries = brandDomainQueries;
         this.brandDomainRepository = brandDomainRepository;
         this.suspensionQueries = suspensionQueries;
     }
@@ -78,12 +75,12 @@ public class ManagingBrandDomains {
             return List.of(FieldFault.of("", Suspension.REFUSAL));
         }
         return unitOfWork.inControlDatabase(() -> {
-            List<BrandDomain> all = brandDomainQueries.lockDomainsOf(brand());
+            List<BrandDomain> all = brandDomainRepository.lockOfBrand(brand());
             if (BrandDomain.named(all, name).isEmpty()) {
                 if (all.size() >= DOMAINS_MAX) {
                     return List.of(FieldFault.of("", "domain.too-many", DOMAINS_MAX));
                 }
-                brandDomainRepository.insert(brand(), name, "jitrace-proof=" + unitOfWork.newId());
+                brandDomainRepository.add(new BrandDomain(brand(), name, "jitrace-proof=" + unitOfWork.newId()));
             }
             return List.of();
         });
@@ -92,25 +89,28 @@ public class ManagingBrandDomains {
     /** Looks for the token. A validated name stays validated. */
     public List<FieldFault> validate(String name) {
         Optional<BrandDomain> found = BrandDomain.named(all(), name);
-        if (found.isEmpty() || found.get().state() != DomainState.ADDED) {
+        if (found.isEmpty() || found.get().getState() != DomainState.ADDED) {
             return found.isEmpty() ? UNKNOWN : List.of();
         }
         BrandDomain domain = found.get();
-        if (SEARCHES.work(() -> tokens.look(domain.name(), domain.token())).isEmpty()) {
-            return List.of(FieldFault.of("", "domain.no-token", domain.name()));
+        if (SEARCHES.work(() -> tokens.look(domain.getName(), domain.getToken()))
+                .isEmpty()) {
+            return List.of(FieldFault.of("", "domain.no-token", domain.getName()));
         }
-        List<FieldFault> faults = change(SecurityEvent.Kind.DOMAIN_VALIDATED, domain.name(), all -> {
-            if (!all.contains(domain)) {
+        List<FieldFault> faults = change(SecurityEvent.Kind.DOMAIN_VALIDATED, domain.getName(), all -> {
+            Optional<BrandDomain> current = BrandDomain.named(all, name)
+                    .filter(one -> one.getToken().equals(domain.getToken()) && one.getState() == DomainState.ADDED);
+            if (current.isEmpty()) {
                 return UNKNOWN;
             }
-            if (brandDomainRepository.isValidated(domain.name())) {
+            if (brandDomainRepository.isValidated(domain.getName())) {
                 return List.of(FieldFault.of("", "domain.taken"));
             }
-            brandDomainRepository.moveTo(domain, brand(), DomainState.VALIDATED);
+            current.get().validate();
             return List.of();
         });
         if (faults.isEmpty()) {
-            publish(CustomerNews.toOperators(domain.token(), "domain.validated", domain.name()));
+            publish(CustomerNews.toOperators(domain.getToken(), "domain.validated", domain.getName()));
         }
         return faults;
     }
@@ -123,10 +123,8 @@ public class ManagingBrandDomains {
             if (!name.isEmpty() && chosen.filter(BrandDomain::isReached).isEmpty()) {
                 return chosen.isEmpty() ? UNKNOWN : List.of(FieldFault.of("", "domain.not-reached"));
             }
-            all.stream()
-                    .filter(BrandDomain::mayBePrinted)
-                    .forEach(one -> brandDomainRepository.moveTo(one, brand(), DomainState.PRINTED));
-            chosen.ifPresent(one -> brandDomainRepository.moveTo(one, brand(), DomainState.ON_LABELS));
+            all.forEach(BrandDomain::takeOffLabels);
+            chosen.ifPresent(BrandDomain::putOnLabels);
             return List.of();
         });
         if (faults.isEmpty() && !name.isEmpty()) {
@@ -142,7 +140,7 @@ public class ManagingBrandDomains {
             if (domain.isEmpty() || domain.get().mayBePrinted()) {
                 return domain.isEmpty() ? UNKNOWN : List.of(FieldFault.of("", "domain.printed"));
             }
-            brandDomainRepository.delete(domain.get(), brand());
+            brandDomainRepository.delete(domain.get());
             return List.of();
         });
     }
@@ -150,7 +148,7 @@ public class ManagingBrandDomains {
     private List<FieldFault> change(
             SecurityEvent.Kind kind, String name, Function<List<BrandDomain>, List<FieldFault>> work) {
         List<FieldFault> faults =
-                unitOfWork.inControlDatabase(() -> work.apply(brandDomainQueries.lockDomainsOf(brand())));
+                unitOfWork.inControlDatabase(() -> work.apply(brandDomainRepository.lockOfBrand(brand())));
         if (faults.isEmpty()) {
             served.refresh();
             log.record(unitOfWork.user(), kind, name);

@@ -6,10 +6,9 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.organisation.grantor.GrantorFactQueries;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.subject.PassportSubjects;
@@ -18,11 +17,12 @@ import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.hibernate.Session;
 
 /** Lets a brand's administrator give out and revoke keys to closed fields. Both are written to the security log. */
 @ApplicationScoped
@@ -45,7 +45,6 @@ public class GrantingPassportAccess {
     private final SecurityLog log;
     private final RandomGenerator random;
     private final GrantorQueries grantorQueries;
-    private final Session session;
     private final PassportGrantRepository passportGrantRepository;
 
     @Inject
@@ -55,14 +54,12 @@ public class GrantingPassportAccess {
             SecurityLog log,
             RandomGenerator random,
             GrantorQueries grantorQueries,
-            Session session,
             PassportGrantRepository passportGrantRepository) {
         this.unitOfWork = unitOfWork;
         this.subjects = subjects;
         this.log = log;
         this.random = random;
         this.grantorQueries = grantorQueries;
-        this.session = session;
         this.passportGrantRepository = passportGrantRepository;
     }
 
@@ -93,57 +90,58 @@ public class GrantingPassportAccess {
         if (!faults.isEmpty()) {
             return new NotGranted(faults);
         }
-        long now = unitOfWork.now();
+        String id = unitOfWork.newId();
+        String key = Secrets.random(random);
         PassportGrant grant = new PassportGrant(
-                unitOfWork.newId(),
+                id,
+                Secrets.sha256(key),
                 holder.strip(),
                 Audience.valueOf(audience),
-                covered.map(one -> (one.productName() + " " + one.qualifier()).strip())
-                        .orElse(""),
-                now,
-                now + Duration.ofDays(days).toMillis(),
+                covered,
+                now(),
+                Duration.ofDays(days),
                 grantor.orElseThrow());
-        String key = Secrets.random(random);
         return unitOfWork.inTransaction(() -> {
-            passportGrantRepository.insert(grant, key, audience, covered, now);
-            log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.PASSPORT_GRANTED, grant.holder());
+            passportGrantRepository.add(grant);
+            log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.PASSPORT_GRANTED, grant.getHolder());
             return new Granted(grant, key);
         });
     }
 
     /** Those in force whose holder has this text, newest first. */
     public List<PassportGrant> list(String text, int offset) {
-        return unitOfWork.inTransaction(() -> passportGrantRepository.list(unitOfWork.now(), text, ROWS_MAX, offset));
+        return unitOfWork.inTransaction(() -> passportGrantRepository.list(text, now(), offset, ROWS_MAX));
     }
 
     /** Whether it opens nothing until an administrator confirms it. */
     public boolean isSuspended(PassportGrant grant) {
-        return !grantorQueries.holds(grant.grantor());
+        return !grantorQueries.holds(grant.getGrantor());
     }
 
     /** The user takes the grant over, and its key works again. False when it has expired or was revoked. */
     public boolean confirm(String id) {
         Caller.requireRecentFactor();
-        return change(
-                id,
-                GrantorFactQueries.assignments(grantorQueries.required(unitOfWork.user())),
-                SecurityEvent.Kind.PASSPORT_GRANTED);
+        Grantor grantor = grantorQueries.required(unitOfWork.user());
+        return change(id, grant -> grant.passTo(grantor), SecurityEvent.Kind.PASSPORT_GRANTED);
     }
 
     /** False when no such grant is in force. */
     public boolean revoke(String id) {
-        return change(id, Sql.of("revoked = 1"), SecurityEvent.Kind.PASSPORT_REVOKED);
+        return change(id, PassportGrant::revoke, SecurityEvent.Kind.PASSPORT_REVOKED);
     }
 
-    private boolean change(String id, Sql assignments, SecurityEvent.Kind kind) {
+    private boolean change(String id, Consumer<PassportGrant> change, SecurityEvent.Kind kind) {
         return unitOfWork.inTransaction(() -> {
-            List<PassportGrant> found = passportGrantRepository.lock(unitOfWork.now(), id);
-            for (PassportGrant grant : found) {
-                Sql.of("UPDATE passport_grant SET ? WHERE id = ?", assignments, grant.id())
-                        .execute(session);
-                log.recordInTransaction(unitOfWork.user(), kind, grant.holder());
-            }
-            return !found.isEmpty();
+            Optional<PassportGrant> found = passportGrantRepository.lock(AsciiColumn.searchValue(id), now());
+            found.ifPresent(grant -> {
+                change.accept(grant);
+                log.recordInTransaction(unitOfWork.user(), kind, grant.getHolder());
+            });
+            return found.isPresent();
         });
+    }
+
+    private Instant now() {
+        return Instant.ofEpochMilli(unitOfWork.now());
     }
 }

@@ -72,17 +72,12 @@ public class ListingPassports {
         this.passportDraftRepository = passportDraftRepository;
     }
 
-    /** Newest first; the text is part of a product's name or GTIN, or "". */
-    public List<PassportRow> list(String text, int offset, int rowsMax) {
-        return unitOfWork.inTransaction(() -> passportListQueries.list(text, rowsMax, ROWS_MAX, offset));
-    }
-
+    /** Newest first; the query's text is part of a product's name or GTIN, or "". */
     public ListRows<PassportRow> page(ListQuery query) {
-
         return unitOfWork.inTransaction(() -> passportListQueries.page(query));
     }
 
-    /** The identifier of a row that {@link #list} gave. */
+    /** The identifier of a row that {@link #page} gave. */
     public ProductIdentifier identifier(PassportRow row) {
         return row.granularity() == Granularity.ITEM
                 ? new ProductIdentifier(

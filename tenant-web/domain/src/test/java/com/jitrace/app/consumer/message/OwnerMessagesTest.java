@@ -132,9 +132,8 @@ class OwnerMessagesTest {
                 .inTransaction(
                         channel.brand().id(),
                         () -> APPLICATION
-                                .the(OwnerMessageRepository.Factory.class)
-                                .create(APPLICATION.clock().millis())
-                                .take());
+                                .the(OwnerMessageRepository.class)
+                                .take(APPLICATION.clock().millis()));
         messages.send();
         assertThat(phone.take()).isEmpty();
         lift(items(1, 1));
@@ -171,7 +170,7 @@ class OwnerMessagesTest {
                 .findFirst()
                 .orElseThrow()
                 .dispute()
-                .id();
+                .getId();
         done(channel.asBrand(() -> deciding.decide(id, DisputeStep.MARK)));
         messages.send();
         assertThat(holder.take()).singleElement().asString().contains("DISPUTE");

@@ -54,7 +54,7 @@ public class PassportKeysPage {
     }
 
     public String audienceOf(PassportGrant grant) {
-        return shell.say("passports.audience." + grant.audience());
+        return shell.say("passports.audience." + grant.getAudience());
     }
 
     /** The key that this request has made, or "". */
@@ -75,7 +75,7 @@ public class PassportKeysPage {
     }
 
     public boolean isSuspended(PassportGrant grant) {
-        return suspended.computeIfAbsent(grant.grantor(), grantor -> granting.isSuspended(grant));
+        return suspended.computeIfAbsent(grant.getGrantor(), grantor -> granting.isSuspended(grant));
     }
 
     public String confirm(String id) {
