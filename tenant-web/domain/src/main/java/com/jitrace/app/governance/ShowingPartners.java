@@ -55,8 +55,8 @@ public class ShowingPartners {
                 .inTransaction(user.required().organisation(), () -> partnershipRepository.visiblePartnerNames())
                 .stream()
                 .collect(Collectors.groupingBy(
-                        pair -> (String) pair[0],
+                        PartnershipRepository.VisibleName::partner,
                         LinkedHashMap::new,
-                        Collectors.mapping(pair -> (String) pair[1], Collectors.toList())));
+                        Collectors.mapping(PartnershipRepository.VisibleName::sees, Collectors.toList())));
     }
 }

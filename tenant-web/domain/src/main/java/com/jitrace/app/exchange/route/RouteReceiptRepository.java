@@ -11,9 +11,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** The table of receipts, in one session. */
+/** The receipts of routes in the open database. */
 @Dependent
 class RouteReceiptRepository {
 
@@ -28,7 +29,7 @@ class RouteReceiptRepository {
         return list(Sql.of("id = ?", Sql.ascii(id)), 0).stream().findFirst();
     }
 
-    List<RouteReceipt> list(Sql condition, int offset) {
+    private List<RouteReceipt> list(Sql condition, int offset) {
         return where(Sql.of(
                 "? ORDER BY changed_at DESC, id DESC LIMIT ? OFFSET ?",
                 condition,
@@ -36,7 +37,7 @@ class RouteReceiptRepository {
                 offset));
     }
 
-    List<RouteReceipt> where(Sql conditionAndOrder) {
+    private List<RouteReceipt> where(Sql conditionAndOrder) {
         return Sql.of("SELECT * FROM route_receipt WHERE ?", conditionAndOrder)
                 .list(session, RouteReceiptRepository::read);
     }
@@ -94,7 +95,7 @@ class RouteReceiptRepository {
     }
 
     List<RouteReceipt> ofRoute(String routeId, boolean failedOnly, int offset) {
-        return this.list(Sql.of("route_id = ?", Sql.ascii(routeId)).andIf(failedOnly, "state = 'FAILED'"), offset);
+        return list(Sql.of("route_id = ?", Sql.ascii(routeId)).andIf(failedOnly, "state = 'FAILED'"), offset);
     }
 
     ListRows<String> pageIds(String routeId, ListQuery query, boolean failedOnly) {
@@ -115,7 +116,7 @@ class RouteReceiptRepository {
     }
 
     List<RouteReceipt> findInOrder(List<String> ids) {
-        return this.where(SqlList.inOrder("id", ids));
+        return where(SqlList.inOrder("id", ids));
     }
 
     long countQueued(String routeId) {
@@ -124,10 +125,13 @@ class RouteReceiptRepository {
     }
 
     List<RouteReceipt> inState(String routeId, DocumentOutcome.State state) {
-        return this.list(Sql.of("route_id = ? AND state = ?", routeId, state.name()), 0);
+        return list(Sql.of("route_id = ? AND state = ?", routeId, state.name()), 0);
     }
 
-    List<RouteReceipt> unsettled(String condition, String routeId) {
-        return this.list(Sql.of("route_id = ? AND " + condition, routeId), 0);
+    /** Some of each kind, so that many of one do not hide the others. */
+    List<RouteReceipt> unsettled(String routeId) {
+        return Stream.of("state IN ('QUEUED', 'PENDING')", "state = 'WAITING'", "state = 'FAILED' AND capture <> ''")
+                .flatMap(condition -> list(Sql.of("route_id = ? AND " + condition, routeId), 0).stream())
+                .toList();
     }
 }

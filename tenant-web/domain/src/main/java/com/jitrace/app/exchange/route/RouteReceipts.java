@@ -9,7 +9,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Gives each document of the current user's organisation one receipt, and publishes those that need a person. */
 @ApplicationScoped
@@ -56,10 +55,7 @@ public class RouteReceipts {
 
     /** Some that are open, and some of EPCIS documents that may have gone on since. */
     public List<RouteReceipt> unsettled(Route route) {
-        return unitOfWork.inTransaction(() -> Stream.of(
-                        "state IN ('QUEUED', 'PENDING')", "state = 'WAITING'", "state = 'FAILED' AND capture <> ''")
-                .flatMap(condition -> routeReceiptRepository.unsettled(condition, route.id()).stream())
-                .toList());
+        return unitOfWork.inTransaction(() -> routeReceiptRepository.unsettled(route.id()));
     }
 
     public RouteReceipt issue(Route route, RouteDocument document, DocumentOutcome outcome) {

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** The table of routes, in one session. */
+/** The routes in the open database. */
 @Dependent
 public class RouteRepository {
 
@@ -147,7 +147,7 @@ public class RouteRepository {
                 RoutePlace.valueOf(row.getString("place")),
                 RouteJson.texts(row.getString("settings")),
                 row.getString("key_id"),
-                Grantor.read(row),
+                GrantorFactQueries.read(row),
                 row.getInt("every_minutes"),
                 new Route.RunState(
                         row.getBoolean("paused"),

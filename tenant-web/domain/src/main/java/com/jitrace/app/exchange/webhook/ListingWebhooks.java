@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,18 +23,18 @@ public class ListingWebhooks {
 
     private final Databases databases;
     private final Team team;
-    private final WebhookMessageRepository.Factory webhookMessageRepositoryFactory;
+    private final WebhookMessageRepository webhookMessageRepository;
     private final WebhookRepository webhookRepository;
 
     @Inject
     ListingWebhooks(
             Databases databases,
             Team team,
-            WebhookMessageRepository.Factory webhookMessageRepositoryFactory,
+            WebhookMessageRepository webhookMessageRepository,
             WebhookRepository webhookRepository) {
         this.databases = databases;
         this.team = team;
-        this.webhookMessageRepositoryFactory = webhookMessageRepositoryFactory;
+        this.webhookMessageRepository = webhookMessageRepository;
         this.webhookRepository = webhookRepository;
     }
 
@@ -57,9 +56,11 @@ public class ListingWebhooks {
     }
 
     private Listed listed(Webhook webhook) {
-        WebhookMessageRepository messages = webhookMessageRepositoryFactory.create(webhook.id());
+
         return new Listed(
-                webhook, messages.count(LoggedMessage.State.PENDING), messages.count(LoggedMessage.State.FAILED));
+                webhook,
+                webhookMessageRepository.count(webhook.id(), LoggedMessage.State.PENDING),
+                webhookMessageRepository.count(webhook.id(), LoggedMessage.State.FAILED));
     }
 
     /** Newest first. */
@@ -67,20 +68,14 @@ public class ListingWebhooks {
 
         return databases.inTransaction(
                 team.leader().organisation(),
-                () -> webhookMessageRepositoryFactory
-                        .create(AsciiColumn.searchValue(id))
-                        .log(states(state), offset, MESSAGES_MAX));
+                () -> webhookMessageRepository.log(id, states(state), offset, MESSAGES_MAX));
     }
 
     public ListRows<LoggedMessage> log(String id, Optional<LoggedMessage.State> state, ListQuery query) {
         OrganisationId own = team.leader().organisation();
         return databases
-                .inTransaction(
-                        own,
-                        () -> webhookMessageRepositoryFactory
-                                .create(AsciiColumn.searchValue(id))
-                                .numbers(states(state), query))
-                .load(numbers -> databases.inTransaction(own, () -> webhookRepository.loggedInOrder(id, numbers)));
+                .inTransaction(own, () -> webhookMessageRepository.numbers(id, states(state), query))
+                .load(numbers -> databases.inTransaction(own, () -> webhookMessageRepository.findInOrder(numbers)));
     }
 
     private static List<LoggedMessage.State> states(Optional<LoggedMessage.State> only) {

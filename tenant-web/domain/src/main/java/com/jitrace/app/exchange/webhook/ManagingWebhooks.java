@@ -36,8 +36,8 @@ public class ManagingWebhooks {
     private final DomainEventRepository domainEventRepository;
     private final ChatRepository chatRepository;
     private final Clock clock;
-    private final WebhookQueries webhookQueries;
     private final WebhookRepository webhookRepository;
+    private final WebhookMessageRepository webhookMessageRepository;
 
     @Inject
     ManagingWebhooks(
@@ -47,16 +47,16 @@ public class ManagingWebhooks {
             DomainEventRepository domainEventRepository,
             ChatRepository chatRepository,
             Clock clock,
-            WebhookQueries webhookQueries,
-            WebhookRepository webhookRepository) {
+            WebhookRepository webhookRepository,
+            WebhookMessageRepository webhookMessageRepository) {
         this.changes = changes;
         this.queue = queue;
         this.guard = guard;
         this.domainEventRepository = domainEventRepository;
         this.chatRepository = chatRepository;
         this.clock = clock;
-        this.webhookQueries = webhookQueries;
         this.webhookRepository = webhookRepository;
+        this.webhookMessageRepository = webhookMessageRepository;
     }
 
     /** It gets the events from now on. */
@@ -132,12 +132,7 @@ public class ManagingWebhooks {
         Grantor grantor = changes.grantor(admin);
         boolean found = changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
                     WebhookForm form = change.apply(webhook);
-                    webhookRepository.set(
-                            id,
-                            "label = ?, url = ?, types = ?",
-                            form.name(),
-                            form.url(),
-                            String.join("\n", form.types()));
+                    webhookRepository.change(id, form);
                     return restart(grantor, webhook);
                 })
                 .isPresent();
@@ -162,20 +157,20 @@ public class ManagingWebhooks {
         SignedIn admin = changes.administrator();
         Grantor grantor = changes.grantor(admin);
         return changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
-                    webhookRepository.set(id, "state = 'ON'");
+                    webhookRepository.setState(id, Webhook.State.ON);
                     return restart(grantor, webhook);
                 })
                 .isPresent();
     }
 
     private long restart(Grantor grantor, Webhook webhook) {
-        webhookQueries.restart(webhook.id(), grantor);
-        return webhookRepository.resendPending(webhook.id(), clock.millis());
+        webhookRepository.restart(webhook.id(), grantor);
+        return webhookMessageRepository.requeuePending(webhook.id(), clock.millis());
     }
 
     public boolean switchOff(String id) {
         return changes.apply(changes.administrator(), id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
-                    webhookRepository.set(id, "state = 'OFF'");
+                    webhookRepository.setState(id, Webhook.State.OFF);
                     return true;
                 })
                 .isPresent();

@@ -20,7 +20,7 @@ public class MessageQueue {
     private final WorkRunner runner;
     private final Ids ids;
     private final Clock clock;
-    private final WebhookMessageRepository.Factory webhookMessageRepositoryFactory;
+    private final WebhookMessageRepository webhookMessageRepository;
     private final WebhookRepository webhookRepository;
 
     @Inject
@@ -29,14 +29,14 @@ public class MessageQueue {
             WorkRunner runner,
             Ids ids,
             Clock clock,
-            WebhookMessageRepository.Factory webhookMessageRepositoryFactory,
+            WebhookMessageRepository webhookMessageRepository,
             WebhookRepository webhookRepository) {
 
         this.secrets = secrets;
         this.runner = runner;
         this.ids = ids;
         this.clock = clock;
-        this.webhookMessageRepositoryFactory = webhookMessageRepositoryFactory;
+        this.webhookMessageRepository = webhookMessageRepository;
         this.webhookRepository = webhookRepository;
     }
 
@@ -75,14 +75,14 @@ public class MessageQueue {
                 .isEmpty()) {
             return false;
         }
-        webhookMessageRepositoryFactory.create(webhook).add(List.of(message), clock.millis());
+        webhookMessageRepository.add(webhook, List.of(message), clock.millis());
         wakeAfterCommit();
         return true;
     }
 
     /** The number of messages that the receiver has yet to take. */
     public long pending(String webhook) {
-        return webhookMessageRepositoryFactory.create(webhook).count(LoggedMessage.State.PENDING);
+        return webhookMessageRepository.count(webhook, LoggedMessage.State.PENDING);
     }
 
     void wakeAfterCommit() {

@@ -6,11 +6,11 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Lets administrators send a test, and logged messages again under their ids. Each answer is empty when there is no such webhook. */
 @ApplicationScoped
@@ -24,7 +24,7 @@ public class ResendingMessages {
     private final MessageQueue queue;
     private final SendingMessages sending;
     private final ChatNotificationListener chats;
-    private final WebhookMessageRepository.Factory webhookMessageRepositoryFactory;
+    private final WebhookMessageRepository webhookMessageRepository;
     private final WebhookRepository webhookRepository;
 
     @Inject
@@ -34,14 +34,14 @@ public class ResendingMessages {
             MessageQueue queue,
             SendingMessages sending,
             ChatNotificationListener chats,
-            WebhookMessageRepository.Factory webhookMessageRepositoryFactory,
+            WebhookMessageRepository webhookMessageRepository,
             WebhookRepository webhookRepository) {
         this.unitOfWork = unitOfWork;
         this.team = team;
         this.queue = queue;
         this.sending = sending;
         this.chats = chats;
-        this.webhookMessageRepositoryFactory = webhookMessageRepositoryFactory;
+        this.webhookMessageRepository = webhookMessageRepository;
         this.webhookRepository = webhookRepository;
     }
 
@@ -62,25 +62,26 @@ public class ResendingMessages {
 
     /** Returns the number of messages that were queued. */
     public Optional<Long> replay(String webhook, String message) {
-        return requeue(webhook, Sql.of("id = ?", Sql.ascii(message)));
+        return requeue(webhook, () -> webhookMessageRepository.requeueOne(webhook, message, unitOfWork.now()));
     }
 
     /** Those that were first queued in this time, in milliseconds since 1970. */
     public Optional<Long> replayBetween(String webhook, long from, long until) {
-        return requeue(webhook, Sql.of("created_at BETWEEN ? AND ?", from, until));
+        return requeue(
+                webhook, () -> webhookMessageRepository.requeueCreatedBetween(webhook, from, until, unitOfWork.now()));
     }
 
     public Optional<Long> replayUndelivered(String webhook) {
-        return requeue(webhook, Sql.of("state IN ('PENDING', 'FAILED')"));
+        return requeue(webhook, () -> webhookMessageRepository.requeueUndelivered(webhook, unitOfWork.now()));
     }
 
-    private Optional<Long> requeue(String webhook, Sql condition) {
+    private Optional<Long> requeue(String webhook, LongSupplier requeueMessages) {
         return unitOfWork.inDatabaseOf(
                 team.leader().organisation(),
                 () -> webhookRepository.lock(webhook).map(found -> {
-                    webhookRepository.set(webhook, "paused_until = 0");
+                    webhookRepository.endPause(webhook);
                     queue.wakeAfterCommit();
-                    return webhookMessageRepositoryFactory.create(webhook).requeue(condition, unitOfWork.now());
+                    return requeueMessages.getAsLong();
                 }));
     }
 }

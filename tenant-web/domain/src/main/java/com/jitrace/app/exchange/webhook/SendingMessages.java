@@ -41,7 +41,7 @@ class SendingMessages {
     private final Events events;
     private final ChatRepository chatRepository;
     private final Clock clock;
-    private final WebhookMessageRepository.Factory webhookMessageRepositoryFactory;
+    private final WebhookMessageRepository webhookMessageRepository;
     private final WebhookRepository webhookRepository;
 
     @Inject
@@ -52,7 +52,7 @@ class SendingMessages {
             Events events,
             ChatRepository chatRepository,
             Clock clock,
-            WebhookMessageRepository.Factory webhookMessageRepositoryFactory,
+            WebhookMessageRepository webhookMessageRepository,
             WebhookRepository webhookRepository) {
         this.databases = databases;
         this.secrets = secrets;
@@ -60,7 +60,7 @@ class SendingMessages {
         this.events = events;
         this.chatRepository = chatRepository;
         this.clock = clock;
-        this.webhookMessageRepositoryFactory = webhookMessageRepositoryFactory;
+        this.webhookMessageRepository = webhookMessageRepository;
         this.webhookRepository = webhookRepository;
     }
 
@@ -94,9 +94,9 @@ class SendingMessages {
                 .attempt();
         return databases.inTransaction(organisation, () -> {
             if (webhookRepository.lock(webhook.id()).isPresent()) {
-                WebhookMessageRepository messages = webhookMessageRepositoryFactory.create(webhook.id());
-                messages.add(List.of(message), attempt.at());
-                messages.tried(
+
+                webhookMessageRepository.add(webhook.id(), List.of(message), attempt.at());
+                webhookMessageRepository.tried(
                         outgoing.id(),
                         attempt,
                         attempt.succeeded() ? LoggedMessage.State.DELIVERED : LoggedMessage.State.FAILED,
@@ -108,13 +108,12 @@ class SendingMessages {
 
     private Optional<Leased> lease(Webhook webhook) {
         long until = WorkKind.WEBHOOKS.leaseEnd(clock.millis());
-        List<WebhookMessageRepository.Outgoing> due = webhookMessageRepositoryFactory
-                .create(webhook.id())
-                .due(clock.millis(), webhook.chat().isPresent() ? MERGED_MAX : 1);
+        List<WebhookMessageRepository.Outgoing> due = webhookMessageRepository.due(
+                webhook.id(), clock.millis(), webhook.chat().isPresent() ? MERGED_MAX : 1);
         if (due.isEmpty()) {
             return Optional.empty();
         }
-        webhookRepository.set(webhook.id(), "lease_until = ?", until);
+        webhookRepository.lease(webhook.id(), until);
         return Optional.of(new Leased(call(webhook, due), until));
     }
 
@@ -158,19 +157,14 @@ class SendingMessages {
     private void store(Webhook webhook, List<WebhookMessageRepository.Outgoing> messages, Tried tried) {
 
         if (tried.attempt().succeeded()) {
-            messages.forEach(message -> webhookMessageRepositoryFactory
-                    .create(webhook.id())
-                    .tried(message.id(), tried.attempt(), LoggedMessage.State.DELIVERED, clock.millis()));
-            webhookRepository.set(
-                    webhook.id(), "lease_until = 0, failures = 0, failing_since = 0, delivered_at = ?", clock.millis());
+            messages.forEach(message -> webhookMessageRepository.tried(
+                    message.id(), tried.attempt(), LoggedMessage.State.DELIVERED, clock.millis()));
+            webhookRepository.noteDelivery(webhook.id(), clock.millis());
         } else {
             storeFailure(webhook, messages, tried);
         }
         if (webhook.chat().isPresent()) {
-            webhookRepository.set(
-                    webhook.id(),
-                    "paused_until = GREATEST(paused_until, ?)",
-                    clock.millis() + ChatAccess.PAUSE.toMillis());
+            webhookRepository.pauseAtLeastUntil(webhook.id(), clock.millis() + ChatAccess.PAUSE.toMillis());
         }
     }
 
@@ -179,14 +173,11 @@ class SendingMessages {
         int status = tried.status();
         long since = webhook.failingSince() == 0 ? now : webhook.failingSince();
         Duration pause = RetrySchedule.ofReceiver(status, tried.retryAfter(), webhook.failures(), clock.instant());
-        webhookRepository.set(
-                webhook.id(),
-                "lease_until = 0, failures = failures + 1, failing_since = ?, paused_until = ?",
-                since,
-                now + pause.toMillis());
-        WebhookMessageRepository messages = webhookMessageRepositoryFactory.create(webhook.id());
+        webhookRepository.noteFailure(webhook.id(), since, now + pause.toMillis());
+
         if (status == GONE || now - since >= RetrySchedule.FAILING_MAX.toMillis()) {
-            failed.forEach(message -> messages.tried(message.id(), tried.attempt(), LoggedMessage.State.PENDING, now));
+            failed.forEach(message ->
+                    webhookMessageRepository.tried(message.id(), tried.attempt(), LoggedMessage.State.PENDING, now));
             switchOff(webhook, status == GONE ? Webhook.State.GONE : Webhook.State.FAILED);
             return;
         }
@@ -194,10 +185,10 @@ class SendingMessages {
             // by the first one's id, so that messages which went as one return as one
             Optional<Duration> retry = RetrySchedule.ofMessage(failed.getFirst().id(), message.attempts());
             if (retry.isEmpty()) {
-                messages.tried(message.id(), tried.attempt(), LoggedMessage.State.FAILED, now);
+                webhookMessageRepository.tried(message.id(), tried.attempt(), LoggedMessage.State.FAILED, now);
                 publish(webhook, WebhookFailed.Kind.GIVEN_UP);
             } else {
-                messages.tried(
+                webhookMessageRepository.tried(
                         message.id(),
                         tried.attempt(),
                         LoggedMessage.State.PENDING,
@@ -210,7 +201,7 @@ class SendingMessages {
     }
 
     void switchOff(Webhook webhook, Webhook.State why) {
-        webhookRepository.set(webhook.id(), "state = ?", why.name());
+        webhookRepository.setState(webhook.id(), why);
         publish(webhook, WebhookFailed.Kind.SWITCHED_OFF);
     }
 

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** The messages of one webhook and their attempts, in the caller's transaction. */
-record WebhookMessageRepository(Session session, String webhook) {
+/** The messages of webhooks and their attempts, in the open database. */
+@Dependent
+class WebhookMessageRepository {
     static final String TEST = "webhook.test";
 
     private static final int ATTEMPTS_SHOWN_MAX = 20;
@@ -20,7 +21,14 @@ record WebhookMessageRepository(Session session, String webhook) {
     /** @param attempts that have failed since it was queued */
     record Outgoing(String id, String body, Map<String, String> headers, int attempts) {}
 
-    void add(List<NewMessage> messages, long now) {
+    private final Session session;
+
+    @Inject
+    WebhookMessageRepository(Session session) {
+        this.session = session;
+    }
+
+    void add(String webhook, List<NewMessage> messages, long now) {
         Sql.insert(
                 session,
                 "INSERT INTO webhook_message (id, webhook_id, type, headers, body, due_at, created_at)",
@@ -44,7 +52,7 @@ record WebhookMessageRepository(Session session, String webhook) {
     }
 
     /** The next ones to send. */
-    List<Outgoing> due(long now, int rowsMax) {
+    List<Outgoing> due(String webhook, long now, int rowsMax) {
         return Sql.of(
                         "SELECT id, body, headers, attempts FROM webhook_message WHERE webhook_id = ? AND state = 'PENDING' AND due_at <= ? ORDER BY due_at, number LIMIT ?",
                         webhook,
@@ -73,8 +81,24 @@ record WebhookMessageRepository(Session session, String webhook) {
                 .execute(session);
     }
 
-    /** Queues the messages that meet the condition again, and returns their number. */
-    long requeue(Sql condition, long now) {
+    /** Queues a message again. Like the next three, it leaves tests out and returns the number of queued messages. */
+    long requeueOne(String webhook, String message, long now) {
+        return requeue(webhook, Sql.of("id = ?", Sql.ascii(message)), now);
+    }
+
+    long requeueCreatedBetween(String webhook, long from, long until, long now) {
+        return requeue(webhook, Sql.of("created_at BETWEEN ? AND ?", from, until), now);
+    }
+
+    long requeueUndelivered(String webhook, long now) {
+        return requeue(webhook, Sql.of("state IN ('PENDING', 'FAILED')"), now);
+    }
+
+    long requeuePending(String webhook, long now) {
+        return requeue(webhook, Sql.of("state = 'PENDING'"), now);
+    }
+
+    private long requeue(String webhook, Sql condition, long now) {
         Sql chosen = Sql.of("webhook_id = ? AND type <> ? AND (?)", webhook, TEST, condition);
         long count =
                 Sql.of("SELECT COUNT(*) FROM webhook_message WHERE ?", chosen).number(session);
@@ -83,7 +107,7 @@ record WebhookMessageRepository(Session session, String webhook) {
         return count;
     }
 
-    long count(LoggedMessage.State state) {
+    long count(String webhook, LoggedMessage.State state) {
         return Sql.of(
                         "SELECT COUNT(*) FROM webhook_message WHERE webhook_id = ? AND state = ? AND type <> ?",
                         webhook,
@@ -93,23 +117,27 @@ record WebhookMessageRepository(Session session, String webhook) {
     }
 
     /** Newest first. */
-    List<LoggedMessage> log(List<LoggedMessage.State> states, int offset, int rowsMax) {
-        return logged(Sql.of("? ORDER BY number DESC LIMIT ? OFFSET ?", inStates(states), rowsMax, offset));
+    List<LoggedMessage> log(String webhook, List<LoggedMessage.State> states, int offset, int rowsMax) {
+        return logged(Sql.of("? ORDER BY number DESC LIMIT ? OFFSET ?", inStates(webhook, states), rowsMax, offset));
     }
 
-    private Sql inStates(List<LoggedMessage.State> states) {
+    List<LoggedMessage> findInOrder(List<String> numbers) {
+        return logged(SqlList.inOrder("number", numbers));
+    }
+
+    private static Sql inStates(String webhook, List<LoggedMessage.State> states) {
         return Sql.of(
                 "webhook_id = ? AND state IN (?)",
-                webhook,
+                Sql.ascii(webhook),
                 states.stream().map(Enum::name).toList());
     }
 
-    ListRows<String> numbers(List<LoggedMessage.State> states, ListQuery query) {
+    ListRows<String> numbers(String webhook, List<LoggedMessage.State> states, ListQuery query) {
         SqlList list = new SqlList(
                         "number",
                         Sql.of(
                                 "webhook_message WHERE ? AND ?",
-                                inStates(states),
+                                inStates(webhook, states),
                                 SqlList.containing(query.text(), "type, id")),
                         "number DESC")
                 .sortable("what", "type")
@@ -118,7 +146,7 @@ record WebhookMessageRepository(Session session, String webhook) {
         return list.keys(session, query);
     }
 
-    List<LoggedMessage> logged(Sql conditionAndOrder) {
+    private List<LoggedMessage> logged(Sql conditionAndOrder) {
         return Sql.of(
                         "SELECT number, id, type, state, created_at, due_at FROM webhook_message WHERE ?",
                         conditionAndOrder)
@@ -146,20 +174,5 @@ record WebhookMessageRepository(Session session, String webhook) {
                                 row.getInt("status"),
                                 row.getString("failure"),
                                 row.getString("answer")));
-    }
-
-    /** Holds what each {@link WebhookMessageRepository} needs, so that its callers do not. */
-    @Dependent
-    static class Factory {
-        private final Session session;
-
-        @Inject
-        Factory(Session session) {
-            this.session = session;
-        }
-
-        WebhookMessageRepository create(String webhook) {
-            return new WebhookMessageRepository(session, webhook);
-        }
     }
 }

@@ -3,11 +3,14 @@ package com.jitrace.app.exchange.webhook;
 import com.jitrace.app.organisation.event.DomainEvent;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.grantor.GrantorFactQueries;
-import com.jitrace.app.organisation.listing.SqlList;
+import com.jitrace.app.organisation.notification.NotificationTopic;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,29 +21,24 @@ import org.hibernate.Session;
 public class WebhookRepository {
 
     private final Session session;
-    private final WebhookMessageRepository.Factory webhookMessageRepositoryFactory;
 
     @Inject
-    WebhookRepository(Session session, WebhookMessageRepository.Factory webhookMessageRepositoryFactory) {
+    WebhookRepository(Session session) {
         this.session = session;
-        this.webhookMessageRepositoryFactory = webhookMessageRepositoryFactory;
     }
 
     List<Webhook> all() {
-        return Sql.of("SELECT * FROM webhook ORDER BY created_at, id").list(session, ChatRepository::read);
+        return Sql.of("SELECT * FROM webhook ORDER BY created_at, id").list(session, WebhookRepository::read);
     }
 
     Optional<Webhook> find(String id) {
-        return Sql.of("SELECT * FROM webhook WHERE id = ?", Sql.ascii(id)).list(session, ChatRepository::read).stream()
-                .findFirst();
+        return Sql.of("SELECT * FROM webhook WHERE id = ?", Sql.ascii(id)).first(session, WebhookRepository::read);
     }
 
     /** Every change of a webhook or its messages begins with this. */
     Optional<Webhook> lock(String id) {
         return Sql.of("SELECT * FROM webhook WHERE id = ? FOR UPDATE", Sql.ascii(id))
-                .list(session, ChatRepository::read)
-                .stream()
-                .findFirst();
+                .first(session, WebhookRepository::read);
     }
 
     /** When each webhook that is on has work next, by its id. */
@@ -57,7 +55,59 @@ public class WebhookRepository {
                 .sums(session);
     }
 
-    void set(String id, String assignments, Object... values) {
+    void change(String id, WebhookForm form) {
+        set(id, "label = ?, url = ?, types = ?", form.name(), form.url(), String.join("\n", form.types()));
+    }
+
+    void setChat(String id, ChatSettings settings, byte[] wrappedAccess) {
+        set(
+                id,
+                "chat_format = ?, chat_language = ?, chat_wrapped_access = ?",
+                settings.format().name(),
+                settings.language().tag(),
+                wrappedAccess);
+    }
+
+    void setState(String id, Webhook.State state) {
+        set(id, "state = ?", state.name());
+    }
+
+    /** Hands it to this grantor, and forgets its failures. */
+    void restart(String id, Grantor grantor) {
+        set(id, "?, failures = 0, failing_since = 0, paused_until = 0", GrantorFactQueries.assignments(grantor));
+    }
+
+    void setEventNumber(String id, long number) {
+        set(id, "event_number = ?", number);
+    }
+
+    void lease(String id, long until) {
+        set(id, "lease_until = ?", until);
+    }
+
+    /** Also ends the lease. */
+    void noteDelivery(String id, long now) {
+        set(id, "lease_until = 0, failures = 0, failing_since = 0, delivered_at = ?", now);
+    }
+
+    /** Also ends the lease. */
+    void noteFailure(String id, long failingSince, long pausedUntil) {
+        set(
+                id,
+                "lease_until = 0, failures = failures + 1, failing_since = ?, paused_until = ?",
+                failingSince,
+                pausedUntil);
+    }
+
+    void pauseAtLeastUntil(String id, long until) {
+        set(id, "paused_until = GREATEST(paused_until, ?)", until);
+    }
+
+    void endPause(String id) {
+        set(id, "paused_until = 0");
+    }
+
+    private void set(String id, String assignments, Object... values) {
         Sql.of("UPDATE webhook SET ? WHERE id = ?", Sql.of(assignments, values), id)
                 .execute(session);
     }
@@ -67,18 +117,10 @@ public class WebhookRepository {
         Sql.of("DELETE FROM webhook WHERE id = ?", webhook).execute(session);
     }
 
-    List<LoggedMessage> loggedInOrder(String id, List<String> numbers) {
-        return webhookMessageRepositoryFactory.create(Sql.ascii(id)).logged(SqlList.inOrder("number", numbers));
-    }
-
-    long resendPending(String webhookId, long now) {
-        return webhookMessageRepositoryFactory.create(webhookId).requeue(Sql.of("state = 'PENDING'"), now);
-    }
-
     void insert(String id, Webhook.Source source, WebhookForm form, long afterEvent, long now, Grantor grantor) {
         Sql.of(
                         "INSERT INTO webhook (id, source, label, url, types, event_number, created_at, "
-                                + Grantor.COLUMNS + ") VALUES (?, ?)",
+                                + GrantorFactQueries.COLUMNS + ") VALUES (?, ?)",
                         List.of(
                                 id,
                                 source.name(),
@@ -96,8 +138,10 @@ public class WebhookRepository {
                 .number(session);
     }
 
-    void markSecretReplaced(long now, String webhook) {
+    void replaceSecret(String webhook, byte[] wrappedKey, long now) {
         Sql.of("UPDATE webhook_secret SET replaced_at = ? WHERE webhook_id = ? AND replaced_at = 0", now, webhook)
+                .execute(session);
+        Sql.of("INSERT INTO webhook_secret (webhook_id, wrapped_key) VALUES (?, ?)", webhook, wrappedKey)
                 .execute(session);
     }
 
@@ -108,5 +152,31 @@ public class WebhookRepository {
                         since,
                         signaturesMax)
                 .list(session, row -> row.getBytes("wrapped_key"));
+    }
+
+    static Webhook read(ResultSet row) throws SQLException {
+        List<String> types = row.getString("types").lines().toList();
+        String format = row.getString("chat_format");
+        Optional<ChatSettings> chat = format.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ChatSettings(
+                        ChatFormat.valueOf(format),
+                        new Language(row.getString("chat_language")),
+                        types.stream().map(NotificationTopic::valueOf).toList()));
+        return new Webhook(
+                row.getString("id"),
+                chat.isPresent() ? Webhook.Source.NOTIFICATIONS : Webhook.Source.valueOf(row.getString("source")),
+                row.getString("label"),
+                row.getString("url"),
+                chat.isPresent() ? List.of() : types,
+                GrantorFactQueries.read(row),
+                Webhook.State.valueOf(row.getString("state")),
+                row.getLong("event_number"),
+                row.getInt("failures"),
+                row.getLong("failing_since"),
+                row.getLong("delivered_at"),
+                row.getLong("paused_until"),
+                row.getLong("lease_until"),
+                chat);
     }
 }

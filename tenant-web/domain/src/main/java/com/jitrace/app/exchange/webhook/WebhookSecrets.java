@@ -2,7 +2,6 @@ package com.jitrace.app.exchange.webhook;
 
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.outbound.OutboundRequest;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -19,7 +18,6 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.hibernate.Session;
 
 /** Makes and opens the secrets with which messages are signed, in the caller's transaction. */
 @ApplicationScoped
@@ -35,7 +33,6 @@ class WebhookSecrets {
     private final Keyring keyring;
     private final RandomGenerator random;
     private final Clock clock;
-    private final Session session;
     private final WebhookRepository webhookRepository;
 
     @Inject
@@ -44,13 +41,11 @@ class WebhookSecrets {
             Keyring keyring,
             RandomGenerator random,
             Clock clock,
-            Session session,
             WebhookRepository webhookRepository) {
         this.databases = databases;
         this.keyring = keyring;
         this.random = random;
         this.clock = clock;
-        this.session = session;
         this.webhookRepository = webhookRepository;
     }
 
@@ -58,12 +53,8 @@ class WebhookSecrets {
     String renew(String webhook) {
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
-        webhookRepository.markSecretReplaced(clock.millis(), webhook);
-        Sql.of(
-                        "INSERT INTO webhook_secret (webhook_id, wrapped_key) VALUES (?, ?)",
-                        webhook,
-                        keyring.wrapSecret(databases.workingFor(), KIND, webhook, secret))
-                .execute(session);
+        webhookRepository.replaceSecret(
+                webhook, keyring.wrapSecret(databases.workingFor(), KIND, webhook, secret), clock.millis());
         return "whsec_" + Base64.getEncoder().encodeToString(secret);
     }
 

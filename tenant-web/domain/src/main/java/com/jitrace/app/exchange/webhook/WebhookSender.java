@@ -33,7 +33,7 @@ class WebhookSender implements BackgroundWork {
     private final Clock clock;
     private final DueWebhooks due;
     private final RandomGenerator random;
-    private final WebhookMessageRepository.Factory webhookMessageRepositoryFactory;
+    private final WebhookMessageRepository webhookMessageRepository;
     private final WebhookRepository webhookRepository;
 
     @Inject
@@ -45,7 +45,7 @@ class WebhookSender implements BackgroundWork {
             Clock clock,
             DueWebhooks due,
             RandomGenerator random,
-            WebhookMessageRepository.Factory webhookMessageRepositoryFactory,
+            WebhookMessageRepository webhookMessageRepository,
             WebhookRepository webhookRepository) {
         this.databases = databases;
         this.domainEventRepository = domainEventRepository;
@@ -54,7 +54,7 @@ class WebhookSender implements BackgroundWork {
         this.clock = clock;
         this.due = due;
         this.random = random;
-        this.webhookMessageRepositoryFactory = webhookMessageRepositoryFactory;
+        this.webhookMessageRepository = webhookMessageRepository;
         this.webhookRepository = webhookRepository;
     }
 
@@ -109,9 +109,8 @@ class WebhookSender implements BackgroundWork {
                 .toList();
         if (!events.isEmpty()) {
             ifUnchanged(organisation, webhook, () -> {
-                webhookMessageRepositoryFactory.create(webhook.id()).add(messages, clock.millis());
-                webhookRepository.set(
-                        webhook.id(), "event_number = ?", events.getLast().number());
+                webhookMessageRepository.add(webhook.id(), messages, clock.millis());
+                webhookRepository.setEventNumber(webhook.id(), events.getLast().number());
             });
         }
     }

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.GrantorFactQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import com.jitrace.app.sync.projection.EntryCertified;
@@ -146,8 +147,11 @@ public class TransportRepository {
 
     /** Empty without a link that lasts beyond this time. */
     Optional<Grantor> linkMaker(String id, long now) {
-        return Sql.of("SELECT " + Grantor.COLUMNS + " FROM transport WHERE id = ? AND link_until > ?", id, now)
-                .first(session, Grantor::read);
+        return Sql.of(
+                        "SELECT " + GrantorFactQueries.COLUMNS + " FROM transport WHERE id = ? AND link_until > ?",
+                        id,
+                        now)
+                .first(session, GrantorFactQueries::read);
     }
 
     public void endAllLinks() {

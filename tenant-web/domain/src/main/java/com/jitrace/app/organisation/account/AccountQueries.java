@@ -15,12 +15,10 @@ import org.hibernate.Session;
 class AccountQueries {
 
     private final Session session;
-    private final AccountRepository accountRepository;
 
     @Inject
-    AccountQueries(Session session, AccountRepository accountRepository) {
+    AccountQueries(Session session) {
         this.session = session;
-        this.accountRepository = accountRepository;
     }
 
     SignedIn describe(Account account) {
@@ -36,17 +34,9 @@ class AccountQueries {
         Sql.of("DELETE FROM provider_grant WHERE account_id IN (?)", federated).execute(session);
     }
 
-    void endLinksOfKey(String accountId, String keyLine, long now) {
-        accountRepository.endLinks(Sql.of("created_by = ? AND key_line = ?", accountId, keyLine), now);
-    }
-
     void deleteSupportGrantsOfKey(String accountId, String keyLine) {
         Sql.of("DELETE FROM support_grant WHERE account_id = ? AND key_line = ?", accountId, keyLine)
                 .execute(session);
-    }
-
-    void endLinksMadeBy(List<String> ids, long now) {
-        accountRepository.endLinks(Sql.of("created_by IN (?)", ids), now);
     }
 
     void deleteRowsOf(String table, OrganisationId organisation) {
@@ -69,5 +59,19 @@ class AccountQueries {
 
     void deleteFactors(String accountId) {
         Sql.of("DELETE FROM factor WHERE account_id = ?", accountId).execute(session);
+    }
+
+    List<String> organisationsDueToEnd(long now) {
+        return dueToEnd(now).texts(session);
+    }
+
+    boolean lockIfDueToEnd(String organisationId, long now) {
+        return !Sql.of("? AND id = ? FOR UPDATE", dueToEnd(now), organisationId)
+                .texts(session)
+                .isEmpty();
+    }
+
+    private static Sql dueToEnd(long now) {
+        return Sql.of("SELECT id FROM organisation WHERE ended = 0 AND ends_at BETWEEN 1 AND ?", now);
     }
 }

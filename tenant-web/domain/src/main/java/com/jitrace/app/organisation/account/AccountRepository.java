@@ -21,7 +21,15 @@ class AccountRepository {
         this.session = session;
     }
 
-    void endLinks(Sql which, long now) {
+    void endLinksOfKey(String accountId, String keyLine, long now) {
+        endLinks(Sql.of("created_by = ? AND key_line = ?", accountId, keyLine), now);
+    }
+
+    void endLinksMadeBy(List<String> accountIds, long now) {
+        endLinks(Sql.of("created_by IN (?)", accountIds), now);
+    }
+
+    private void endLinks(Sql which, long now) {
         for (String table : List.of("invitation", "password_link")) {
             Sql.of("UPDATE " + table + " SET used_at = ? WHERE (?) AND used_at = 0", now, which)
                     .execute(session);
@@ -119,5 +127,19 @@ class AccountRepository {
         return session.createQuery("from Account a where a.subjectHash = :hash", Account.class)
                 .setParameter("hash", hash)
                 .uniqueResultOptional();
+    }
+
+    /** The invitations and resets by which members of an organisation have let each other in. */
+    List<Sponsors.Sponsorship> sponsorshipsSince(String organisationId, long since) {
+        Sql team = Sql.of("SELECT t.id FROM account t WHERE t.organisation_id = ?", organisationId);
+        Sql recent = Sql.of("sponsored_at > ? AND sponsor_id IN (?)", since, team);
+        return Sql.of(
+                        "SELECT id AS account, sponsor_id AS sponsor, FALSE AS by_reset FROM account WHERE organisation_id = ? AND ?"
+                                + " UNION SELECT account_id, sponsor_id, TRUE FROM account_reset WHERE account_id IN (?) AND ?",
+                        organisationId,
+                        recent,
+                        team,
+                        recent)
+                .list(session, Sponsors.Sponsorship.class);
     }
 }

@@ -58,14 +58,28 @@ class ApiKeyRepository {
         session.persist(apiKey);
     }
 
-    Optional<ApiKey> find(String id) {
-        return Optional.ofNullable(session.find(ApiKey.class, id));
+    Optional<ApiKey> find(String hash) {
+        return Optional.ofNullable(session.find(ApiKey.class, hash));
     }
 
-    int noteUse(long now, String hash) {
+    int noteUse(String hash, long now) {
         return session.createMutationQuery("update ApiKey k set k.usedAt = :now where k.hash = :hash")
                 .setParameter("now", now)
                 .setParameter("hash", hash)
                 .executeUpdate();
+    }
+
+    Optional<String> hashOf(String id) {
+        return Sql.of("SELECT hash FROM api_key WHERE id = ?", id).first(session, row -> row.getString("hash"));
+    }
+
+    Optional<String> idOf(String hash) {
+        return Sql.of("SELECT id FROM api_key WHERE hash = ?", hash).first(session, row -> row.getString("id"));
+    }
+
+    /** The id of the key that has replaced this one. */
+    Optional<String> successorOf(String id) {
+        return Sql.of("SELECT successor FROM api_key WHERE id = ? AND successor <> ''", id)
+                .first(session, row -> row.getString("successor"));
     }
 }

@@ -78,7 +78,7 @@ public class ApiKeys {
     void revoke(ApiKey key) {
         key.revoke(clock.millis());
         if (!key.replaced()) {
-            accountQueries.endLinksOfKey(key.accountId(), key.keyLine(), clock.millis());
+            accountRepository.endLinksOfKey(key.accountId(), key.keyLine(), clock.millis());
             accountQueries.deleteSupportGrantsOfKey(key.accountId(), key.keyLine());
         }
     }

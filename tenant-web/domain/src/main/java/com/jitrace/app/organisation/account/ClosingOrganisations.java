@@ -2,12 +2,10 @@ package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
-import org.hibernate.Session;
 
 /** Closes the accounts of organisations whose announced end has come. Their databases stay, because readers' pages are made from them. */
 @ApplicationScoped
@@ -20,7 +18,6 @@ public class ClosingOrganisations {
     private final Accounts accounts;
     private final SecurityLog log;
     private final Clock clock;
-    private final Session session;
     private final AccountQueries accountQueries;
     private final AccountRepository accountRepository;
 
@@ -30,24 +27,22 @@ public class ClosingOrganisations {
             Accounts accounts,
             SecurityLog log,
             Clock clock,
-            Session session,
             AccountQueries accountQueries,
             AccountRepository accountRepository) {
         this.databases = databases;
         this.accounts = accounts;
         this.log = log;
         this.clock = clock;
-        this.session = session;
         this.accountQueries = accountQueries;
         this.accountRepository = accountRepository;
     }
 
     public void round() {
-        Sql due = Sql.of("SELECT id FROM organisation WHERE ended = 0 AND ends_at BETWEEN 1 AND ?", clock.millis());
-        for (String id : databases.inControlTransaction(() -> due.texts(session))) {
+        long now = clock.millis();
+        for (String id : databases.inControlTransaction(() -> accountQueries.organisationsDueToEnd(now))) {
             databases.inControlTransaction(() -> {
                 // another web node, or an administrator who withdraws the end, may be faster
-                if (!Sql.of("? AND id = ? FOR UPDATE", due, id).texts(session).isEmpty()) {
+                if (accountQueries.lockIfDueToEnd(id, now)) {
                     close(new OrganisationId(id));
                 }
                 return true;
@@ -59,7 +54,7 @@ public class ClosingOrganisations {
         List<Account> team = accountRepository.ofOrganisation(organisation);
         team.forEach(account -> accounts.erase(account));
         List<String> ids = team.stream().map(Account::id).toList();
-        accountQueries.endLinksMadeBy(ids, clock.millis());
+        accountRepository.endLinksMadeBy(ids, clock.millis());
         for (String table : TABLES_OF_ORGANISATIONS) {
             accountQueries.deleteRowsOf(table, organisation);
         }

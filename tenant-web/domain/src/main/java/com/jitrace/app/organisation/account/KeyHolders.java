@@ -4,7 +4,6 @@ import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -12,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.hibernate.Session;
 
 /** Finds the account behind the API key of a request. */
 @ApplicationScoped
@@ -32,7 +30,6 @@ public class KeyHolders {
     private final QueryCache cache;
     private final Clock clock;
     private final BackgroundExecutor background;
-    private final Session session;
     private final ApiKeyRepository apiKeyRepository;
 
     @Inject
@@ -41,13 +38,11 @@ public class KeyHolders {
             QueryCache cache,
             Clock clock,
             BackgroundExecutor background,
-            Session session,
             ApiKeyRepository apiKeyRepository) {
         this.databases = databases;
         this.cache = cache;
         this.clock = clock;
         this.background = background;
-        this.session = session;
         this.apiKeyRepository = apiKeyRepository;
     }
 
@@ -58,22 +53,19 @@ public class KeyHolders {
 
     /** The same by the key's id, for work that is done in its name without a request. */
     public Optional<KeyHolder> holderById(String id) {
-        return first(Sql.of("SELECT hash FROM api_key WHERE id = ?", id)).flatMap(this::holderOfHash);
+        return databases.readOnlyControl(() -> apiKeyRepository.hashOf(id)).flatMap(this::holderOfHash);
     }
 
     public Optional<String> idOf(String key) {
-        return first(Sql.of("SELECT id FROM api_key WHERE hash = ?", Secrets.sha256(key)));
+        return databases.readOnlyControl(() -> apiKeyRepository.idOf(Secrets.sha256(key)));
     }
 
     /** The id of the key that has replaced this one, over all rotations; its own if none has. */
     public String newestSuccessor(String id) {
-        return first(Sql.of("SELECT successor FROM api_key WHERE id = ? AND successor <> ''", id))
+        return databases
+                .readOnlyControl(() -> apiKeyRepository.successorOf(id))
                 .map(this::newestSuccessor)
                 .orElse(id);
-    }
-
-    private Optional<String> first(Sql query) {
-        return databases.readOnlyControl(() -> query.texts(session)).stream().findFirst();
     }
 
     private Optional<KeyHolder> holderOfHash(String hash) {
@@ -95,7 +87,7 @@ public class KeyHolders {
     private void noteUse(ApiKey key) {
         long now = clock.millis();
         if (now - key.usedAt() >= KEY_USE_NOTED_EACH.toMillis()) {
-            background.execute(() -> databases.inControlTransaction(() -> apiKeyRepository.noteUse(now, key.hash())));
+            background.execute(() -> databases.inControlTransaction(() -> apiKeyRepository.noteUse(key.hash(), now)));
         }
     }
 }

@@ -1,7 +1,6 @@
 package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ControlTerm;
 import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,14 +13,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.hibernate.Session;
 
 /** Finds accounts that may be one person, because one of them lately made a link with which a password of the other was chosen. */
 @ApplicationScoped
 public class Sponsors {
     static final Duration COUNTED_FOR = Duration.ofDays(7);
 
-    private record Sponsorship(String account, String sponsor, boolean byReset) {}
+    record Sponsorship(String account, String sponsor, boolean byReset) {}
 
     /** The recent sponsorships within one organisation. */
     private record Ties(List<Sponsorship> all) {
@@ -55,14 +53,12 @@ public class Sponsors {
 
     private final Databases databases;
     private final Clock clock;
-    private final Session session;
     private final AccountRepository accountRepository;
 
     @Inject
-    Sponsors(Databases databases, Clock clock, Session session, AccountRepository accountRepository) {
+    Sponsors(Databases databases, Clock clock, AccountRepository accountRepository) {
         this.databases = databases;
         this.clock = clock;
-        this.session = session;
         this.accountRepository = accountRepository;
     }
 
@@ -113,19 +109,7 @@ public class Sponsors {
     }
 
     private Ties ties(SignedIn member) {
-        Sql team = Sql.of("SELECT t.id FROM account t WHERE t.organisation_id = ?", member.organisationId());
-        Sql recent = Sql.of("sponsored_at > ? AND sponsor_id IN (?)", since(), team);
-        return new Ties(Sql.of(
-                        "SELECT id, sponsor_id, FALSE AS by_reset FROM account WHERE organisation_id = ? AND ?"
-                                + " UNION SELECT account_id, sponsor_id, TRUE FROM account_reset WHERE account_id IN (?) AND ?",
-                        member.organisationId(),
-                        recent,
-                        team,
-                        recent)
-                .list(
-                        session,
-                        row -> new Sponsorship(
-                                row.getString("id"), row.getString("sponsor_id"), row.getBoolean("by_reset"))));
+        return new Ties(accountRepository.sponsorshipsSince(member.organisationId(), since()));
     }
 
     private long since() {

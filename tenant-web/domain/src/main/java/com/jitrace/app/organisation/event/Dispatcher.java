@@ -15,7 +15,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.hibernate.Session;
 
 /** Delivers an organisation's events to the subscribers. One web node at a time delivers to a subscriber. */
 @ApplicationScoped
@@ -34,7 +33,6 @@ class Dispatcher implements BackgroundWork, Chore {
     private final WebNode node;
     private final Clock clock;
     private final WorkRunner runner;
-    private final Session session;
     private final EventCursorRepository eventCursorRepository;
 
     @Inject
@@ -45,7 +43,6 @@ class Dispatcher implements BackgroundWork, Chore {
             WebNode node,
             Clock clock,
             WorkRunner runner,
-            Session session,
             EventCursorRepository eventCursorRepository) {
         this.databases = databases;
         this.domainEventRepository = domainEventRepository;
@@ -53,7 +50,6 @@ class Dispatcher implements BackgroundWork, Chore {
         this.node = node;
         this.clock = clock;
         this.runner = runner;
-        this.session = session;
         this.eventCursorRepository = eventCursorRepository;
     }
 
@@ -143,7 +139,6 @@ class Dispatcher implements BackgroundWork, Chore {
     }
 
     private Subscription subscription(Subscriber subscriber) {
-        return new Subscription(
-                domainEventRepository, eventCursorRepository, session, subscriber, node, clock.millis());
+        return new Subscription(domainEventRepository, eventCursorRepository, subscriber, node, clock.millis());
     }
 }

@@ -1,13 +1,13 @@
 package com.jitrace.app.organisation.event;
 
-import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ public class DomainEventRepository {
         return databases.inTransaction(
                 organisation,
                 () -> Sql.of("SELECT * FROM domain_event WHERE ? ORDER BY number LIMIT ?", wanted, rowsMax)
-                        .list(session, StoredEvent::read));
+                        .list(session, DomainEventRepository::read));
     }
 
     /** The number after which a new reader gets only what happens from now on. */
@@ -192,11 +192,34 @@ public class DomainEventRepository {
                 .number(session);
     }
 
-    void setLease(List<Subscription.Due> next, WebNode node, long now, String name) {
-        Sql lease = !next.isEmpty()
-                ? Sql.of("holder = ?, lease_until = ?", node.id(), WorkKind.EVENTS.leaseEnd(now))
-                : Sql.of("holder = NULL");
-        Sql.of("UPDATE event_cursor SET ? WHERE subscriber = ?", lease, name).execute(session);
+    /** The next events of its types behind its cursor. */
+    List<Subscription.Due> newFor(Subscriber subscriber, int rowsMax) {
+        return Sql.of(
+                        "SELECT * FROM domain_event WHERE type IN (?)"
+                                + " AND number > COALESCE((SELECT c.number FROM event_cursor c WHERE c.subscriber = ?), 0) ORDER BY number LIMIT ?",
+                        subscriber.types(),
+                        subscriber.name(),
+                        rowsMax)
+                .list(session, row -> new Subscription.Due(read(row), 0));
+    }
+
+    /** The event whose pause has been over longest. */
+    Optional<Subscription.Due> nextRetryFor(String subscriber, long now) {
+        return Sql.of(
+                        "SELECT e.*, r.attempts FROM event_retry r JOIN domain_event e ON e.number = r.number"
+                                + " WHERE r.subscriber = ? AND r.retry_at <= ? ORDER BY r.retry_at, r.number LIMIT 1",
+                        subscriber,
+                        now)
+                .first(session, row -> new Subscription.Due(read(row), row.getInt("attempts")));
+    }
+
+    private static StoredEvent read(ResultSet row) throws SQLException {
+        return new StoredEvent(
+                row.getLong("number"),
+                row.getString("type"),
+                row.getString("event_key"),
+                row.getLong("happened_at"),
+                row.getString("data"));
     }
 
     /** Selects type and number of the events that one of them has not had. */

@@ -1,6 +1,5 @@
 package com.jitrace.app.organisation.event;
 
-import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import jakarta.enterprise.context.Dependent;
@@ -29,39 +28,51 @@ class EventCursorRepository {
                 .texts(session);
     }
 
-    void insertIfMissing(String name) {
-        Sql.of("INSERT INTO event_cursor (subscriber) VALUES (?) ON DUPLICATE KEY UPDATE number = number", name)
+    void insertIfMissing(String subscriber) {
+        Sql.of("INSERT INTO event_cursor (subscriber) VALUES (?) ON DUPLICATE KEY UPDATE number = number", subscriber)
                 .execute(session);
     }
 
-    boolean advance(long number, long now, Subscriber subscriber, WebNode node) {
-        Sql advance = Sql.of(
-                "UPDATE event_cursor SET number = GREATEST(number, ?), lease_until = ? WHERE subscriber = ? AND holder = ?",
-                number,
-                WorkKind.EVENTS.leaseEnd(now),
-                subscriber.name(),
-                node.id());
-        return advance.update(session) == 0;
+    /** Moves the cursor and extends the lease; false when another node has taken over. */
+    boolean advanceIfHeld(String subscriber, WebNode node, long number, long leaseUntil) {
+        return Sql.of(
+                                "UPDATE event_cursor SET number = GREATEST(number, ?), lease_until = ? WHERE subscriber = ? AND holder = ?",
+                                number,
+                                leaseUntil,
+                                subscriber,
+                                node.id())
+                        .update(session)
+                > 0;
     }
 
-    void storeRetry(String name, long number, int attempts, long retryAt) {
+    void lease(String subscriber, WebNode node, long until) {
+        Sql.of("UPDATE event_cursor SET holder = ?, lease_until = ? WHERE subscriber = ?", node.id(), until, subscriber)
+                .execute(session);
+    }
+
+    void release(String subscriber) {
+        Sql.of("UPDATE event_cursor SET holder = NULL WHERE subscriber = ?", subscriber)
+                .execute(session);
+    }
+
+    void storeRetry(String subscriber, long number, int attempts, long retryAt) {
         Sql.of(
                         "REPLACE INTO event_retry (subscriber, number, attempts, retry_at) VALUES (?)",
-                        List.of(name, number, attempts + 1, retryAt))
+                        List.of(subscriber, number, attempts, retryAt))
                 .execute(session);
     }
 
-    void deleteRetry(String name, long number) {
-        Sql.of("DELETE FROM event_retry WHERE subscriber = ? AND number = ?", name, number)
+    void deleteRetry(String subscriber, long number) {
+        Sql.of("DELETE FROM event_retry WHERE subscriber = ? AND number = ?", subscriber, number)
                 .execute(session);
     }
 
-    boolean lockIfFree(String webNodeId, long now, String name) {
+    boolean lockIfFree(String subscriber, WebNode node, long now) {
         return Sql.of(
                                 "SELECT holder IS NULL OR holder = ? OR lease_until < ? FROM event_cursor WHERE subscriber = ? FOR UPDATE",
-                                webNodeId,
+                                node.id(),
                                 now,
-                                name)
+                                subscriber)
                         .number(session)
                 == 1;
     }

@@ -2,8 +2,6 @@ package com.jitrace.app.organisation.event;
 
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 
 /**
  * An event in an organisation's log.
@@ -21,14 +19,5 @@ public record StoredEvent(long number, String type, String key, long happenedAt,
 
     static String dataOf(DomainEvent event) {
         return JSON.toJson(event);
-    }
-
-    static StoredEvent read(ResultSet row) throws SQLException {
-        return new StoredEvent(
-                row.getLong("number"),
-                row.getString("type"),
-                row.getString("event_key"),
-                row.getLong("happened_at"),
-                row.getString("data"));
     }
 }

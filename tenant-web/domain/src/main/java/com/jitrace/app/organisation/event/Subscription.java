@@ -1,17 +1,16 @@
 package com.jitrace.app.organisation.event;
 
 import com.jitrace.app.organisation.background.Backoff;
-import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import java.time.Duration;
 import java.util.List;
-import org.hibernate.Session;
 
 /** Cursor, lease and retries of one subscriber in one organisation, in the caller's transaction. */
 record Subscription(
         DomainEventRepository domainEventRepository,
         EventCursorRepository eventCursorRepository,
-        Session session,
+
         Subscriber subscriber,
         WebNode node,
         long now) {
@@ -24,23 +23,11 @@ record Subscription(
 
     /** The next new events, or else one whose pause is over. */
     private List<Due> next() {
-        List<Due> fresh = read(Sql.of(
-                "SELECT e.*, 0 AS attempts FROM domain_event e WHERE type IN (?)"
-                        + " AND number > COALESCE((SELECT c.number FROM event_cursor c WHERE c.subscriber = ?), 0) ORDER BY number LIMIT ?",
-                subscriber.types(),
-                subscriber.name(),
-                EVENTS_PER_QUERY_MAX));
+        List<Due> fresh = domainEventRepository.newFor(subscriber, EVENTS_PER_QUERY_MAX);
         return !fresh.isEmpty()
                 ? fresh
-                : read(Sql.of(
-                        "SELECT e.*, r.attempts FROM event_retry r JOIN domain_event e ON e.number = r.number"
-                                + " WHERE r.subscriber = ? AND r.retry_at <= ? ORDER BY r.retry_at, r.number LIMIT 1",
-                        subscriber.name(),
-                        now));
-    }
-
-    private List<Due> read(Sql query) {
-        return query.list(session, row -> new Due(StoredEvent.read(row), row.getInt("attempts")));
+                : domainEventRepository.nextRetryFor(subscriber.name(), now).stream()
+                        .toList();
     }
 
     /** Takes the lease and returns what is due; empty when nothing is, or when another node has the lease. It must begin the transaction. */
@@ -54,13 +41,13 @@ record Subscription(
         Due due = taken.getFirst();
         long number = due.event().number();
 
-        if (eventCursorRepository.advance(number, now, subscriber, node)) {
+        if (!eventCursorRepository.advanceIfHeld(subscriber.name(), node, number, WorkKind.EVENTS.leaseEnd(now))) {
             return List.of();
         }
         if (result == Subscriber.Result.TRY_LATER) {
 
             eventCursorRepository.storeRetry(
-                    subscriber.name(), number, due.attempts(), BACKOFF.retryAt(now, due.attempts()));
+                    subscriber.name(), number, due.attempts() + 1, BACKOFF.retryAt(now, due.attempts()));
         } else if (due.attempts() > 0) {
             eventCursorRepository.deleteRetry(subscriber.name(), number);
         }
@@ -69,13 +56,17 @@ record Subscription(
 
     /** Locks the cursor. */
     private boolean isOursOrFree() {
-        return eventCursorRepository.lockIfFree(node.id(), now, subscriber.name());
+        return eventCursorRepository.lockIfFree(subscriber.name(), node, now);
     }
 
     private List<Due> leaseNext() {
         List<Due> next = next();
 
-        domainEventRepository.setLease(next, node, now, subscriber.name());
+        if (next.isEmpty()) {
+            eventCursorRepository.release(subscriber.name());
+        } else {
+            eventCursorRepository.lease(subscriber.name(), node, WorkKind.EVENTS.leaseEnd(now));
+        }
         return next;
     }
 }

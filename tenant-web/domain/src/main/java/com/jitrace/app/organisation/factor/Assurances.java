@@ -4,12 +4,10 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.session.UserSessionRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
-import org.hibernate.Session;
 
 /** Says how far a session is trusted after its sign-in. */
 @ApplicationScoped
@@ -39,22 +37,22 @@ public class Assurances {
 
     private final Databases databases;
     private final Clock clock;
-    private final Session session;
     private final FactorRepository factorRepository;
     private final UserSessionRepository userSessionRepository;
+    private final FactorQueries factorQueries;
 
     @Inject
     Assurances(
             Databases databases,
             Clock clock,
-            Session session,
             FactorRepository factorRepository,
-            UserSessionRepository userSessionRepository) {
+            UserSessionRepository userSessionRepository,
+            FactorQueries factorQueries) {
         this.databases = databases;
         this.clock = clock;
-        this.session = session;
         this.factorRepository = factorRepository;
         this.userSessionRepository = userSessionRepository;
+        this.factorQueries = factorQueries;
     }
 
     /** At most two seconds old. */
@@ -64,20 +62,10 @@ public class Assurances {
 
     Level read(String sessionHash) {
         return databases
-                .inControlTransaction(() -> Sql.of("""
-                SELECT EXISTS (SELECT 1 FROM factor f WHERE f.account_id = a.id) AS has_factor, o.requires_factor, s.confirmed_at, a.subject_hash
-                FROM kept_session s JOIN account a ON a.id = s.account_id JOIN organisation o ON o.id = a.organisation_id
-                WHERE s.secret_hash = ?""", sessionHash)
-                        .list(
-                                session,
-                                row -> row.getString("subject_hash") != null
-                                        ? Level.FEDERATED
-                                        : level(
-                                                row.getBoolean("has_factor"),
-                                                row.getBoolean("requires_factor"),
-                                                row.getLong("confirmed_at"))))
-                .stream()
-                .findFirst()
+                .inControlTransaction(() -> factorQueries.standingOf(sessionHash))
+                .map(standing -> standing.federated()
+                        ? Level.FEDERATED
+                        : level(standing.hasFactor(), standing.requiresFactor(), standing.confirmedAt()))
                 .orElse(Level.ENDED);
     }
 

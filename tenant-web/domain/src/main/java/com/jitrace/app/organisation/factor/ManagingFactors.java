@@ -10,7 +10,6 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.hibernate.Session;
 
 /** Lets each signed-in person add and remove second factors. Each change needs a recent factor, the first one a recent sign-in. */
 @ApplicationScoped
@@ -30,7 +29,6 @@ public class ManagingFactors {
     private final Assurances assurances;
     private final SecurityLog log;
     private final FactorCodes codes;
-    private final Session session;
     private final FactorQueries factorQueries;
     private final FactorRepository factorRepository;
 
@@ -41,7 +39,6 @@ public class ManagingFactors {
             Assurances assurances,
             SecurityLog log,
             FactorCodes codes,
-            Session session,
             FactorQueries factorQueries,
             FactorRepository factorRepository) {
         this.unitOfWork = unitOfWork;
@@ -49,7 +46,6 @@ public class ManagingFactors {
         this.assurances = assurances;
         this.log = log;
         this.codes = codes;
-        this.session = session;
         this.factorQueries = factorQueries;
         this.factorRepository = factorRepository;
     }
@@ -112,7 +108,7 @@ public class ManagingFactors {
             if (last && factorQueries.isRequired(unitOfWork.user())) {
                 return new NotChanged("factors.last");
             }
-            (last ? all : List.of(found.get())).forEach(session::remove);
+            (last ? all : List.of(found.get())).forEach(factorRepository::delete);
             return changed(SecurityEvent.Kind.FACTOR_REMOVED, found.get().label(), List.of());
         });
     }

@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Codes for the day when the other factors are lost. Each has 80 random bits, so a fast hash keeps it safe. */
 @Dependent
@@ -18,12 +17,10 @@ class RecoveryCodes {
     private static final int LENGTH = 16;
     private static final String SIGNS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 
-    private final Session session;
     private final FactorRepository factorRepository;
 
     @Inject
-    RecoveryCodes(Session session, FactorRepository factorRepository) {
-        this.session = session;
+    RecoveryCodes(FactorRepository factorRepository) {
         this.factorRepository = factorRepository;
     }
 
@@ -31,7 +28,7 @@ class RecoveryCodes {
     List<String> renew(String accountId, RandomGenerator random) {
         factorRepository.ofAccount(accountId).stream()
                 .filter(one -> one.kind() == Factor.Kind.RECOVERY)
-                .forEach(session::remove);
+                .forEach(factorRepository::delete);
         List<String> codes = Stream.generate(() -> random.ints(LENGTH, 0, SIGNS.length())
                         .mapToObj(at -> SIGNS.substring(at, at + 1))
                         .collect(Collectors.joining())

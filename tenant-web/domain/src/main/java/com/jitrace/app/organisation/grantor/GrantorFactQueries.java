@@ -1,9 +1,13 @@
 package com.jitrace.app.organisation.grantor;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 
-/** What this package reads from the tables of others. */
+/** For the repositories of tables that store a {@link Grantor} in their rows. */
 public final class GrantorFactQueries {
+
+    public static final String COLUMNS = "account_id, generation, key_line";
 
     private GrantorFactQueries() {}
 
@@ -19,5 +23,9 @@ public final class GrantorFactQueries {
                 grantor.accountId(),
                 grantor.generation(),
                 grantor.keyLine());
+    }
+
+    public static Grantor read(ResultSet row) throws SQLException {
+        return new Grantor(row.getString("account_id"), row.getInt("generation"), row.getString("key_line"));
     }
 }

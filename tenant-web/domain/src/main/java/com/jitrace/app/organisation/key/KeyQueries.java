@@ -7,13 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Finds everything in the control database that depends on the key encryption key. */
 @Dependent
 class KeyQueries {
-    /** A proposed brand has its keys before it is admitted. */
-    static final Sql PROPOSED_BRANDS = Sql.of(
-            "SELECT JSON_UNQUOTE(JSON_EXTRACT(content, '$.organisation')) FROM proposal WHERE kind = 'BRAND' AND state IN ('OPEN', 'READY')");
-
     private static final int ROWS_PER_TRANSACTION_MAX = 500;
 
     record Row(String key, String name, String sealed) {}
@@ -28,7 +24,7 @@ class KeyQueries {
     /** Seals some values after this key anew, and returns the last one's key; empty at the end. */
     Optional<String> resealAfter(SealedColumn sealedColumn, String after, Sealing sealing, KeyEncryptionKey previous) {
         List<Row> rows = Sql.of(
-                        "SELECT %1$s, %2$s, %3$s FROM %4$s WHERE %5$s AND %1$s > ? ORDER BY %1$s LIMIT ? FOR UPDATE"
+                        "SELECT %1$s AS row_key, %2$s AS row_name, %3$s AS row_sealed FROM %4$s WHERE %5$s AND %1$s > ? ORDER BY %1$s LIMIT ? FOR UPDATE"
                                 .formatted(
                                         sealedColumn.key(),
                                         sealedColumn.name(),
@@ -37,7 +33,10 @@ class KeyQueries {
                                         sealedColumn.condition()),
                         after,
                         ROWS_PER_TRANSACTION_MAX)
-                .list(session, row -> new Row(row.getString(1), row.getString(2), row.getString(3)));
+                .list(
+                        session,
+                        row -> new Row(
+                                row.getString("row_key"), row.getString("row_name"), row.getString("row_sealed")));
         for (Row row : rows) {
             Sql.of(
                             "UPDATE " + sealedColumn.table() + " SET " + sealedColumn.column() + " = ? WHERE "
@@ -47,5 +46,16 @@ class KeyQueries {
                     .execute(session);
         }
         return rows.isEmpty() ? Optional.empty() : Optional.of(rows.getLast().key());
+    }
+
+    List<String> organisations() {
+        return Sql.of("SELECT id FROM organisation").texts(session);
+    }
+
+    /** A proposed brand has its keys before it is admitted. */
+    List<String> proposedBrands() {
+        return Sql.of(
+                        "SELECT JSON_UNQUOTE(JSON_EXTRACT(content, '$.organisation')) FROM proposal WHERE kind = 'BRAND' AND state IN ('OPEN', 'READY')")
+                .texts(session);
     }
 }

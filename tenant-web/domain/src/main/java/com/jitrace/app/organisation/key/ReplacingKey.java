@@ -2,7 +2,6 @@ package com.jitrace.app.organisation.key;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.StartRefused;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -68,8 +67,9 @@ public class ReplacingKey {
     }
 
     List<OrganisationId> organisationsWithKeys() {
-        return Stream.of(Sql.of("SELECT id FROM organisation"), KeyQueries.PROPOSED_BRANDS)
-                .flatMap(query -> databases.readControl(query::texts).stream())
+        return Stream.concat(
+                        databases.readOnlyControl(keyQueries::organisations).stream(),
+                        databases.readOnlyControl(keyQueries::proposedBrands).stream())
                 .distinct()
                 .map(OrganisationId::new)
                 .toList();

@@ -71,12 +71,14 @@ public class QueuedMailRepository {
 
     SendingMail.Backlog backlog(long now) {
         return Sql.of(
-                        "SELECT COUNT(*), COALESCE(MIN(created_at), ?), COALESCE((SELECT fault FROM queued_mail WHERE state = 'WAITING' AND fault <> '' ORDER BY created_at LIMIT 1), '') FROM queued_mail WHERE state = 'WAITING'",
+                        "SELECT COUNT(*) AS waiting, COALESCE(MIN(created_at), ?) AS oldest_at, COALESCE((SELECT fault FROM queued_mail WHERE state = 'WAITING' AND fault <> '' ORDER BY created_at LIMIT 1), '') AS first_fault FROM queued_mail WHERE state = 'WAITING'",
                         now)
                 .list(
                         session,
                         row -> new SendingMail.Backlog(
-                                row.getLong(1), Duration.ofMillis(now - row.getLong(2)), row.getString(3)))
+                                row.getLong("waiting"),
+                                Duration.ofMillis(now - row.getLong("oldest_at")),
+                                row.getString("first_fault")))
                 .getFirst();
     }
 }

@@ -34,6 +34,9 @@ public class PartnershipRepository {
         }
     }
 
+    /** The names of a partner and of another one that it may see. */
+    public record VisibleName(String partner, String sees) {}
+
     private final Session session;
 
     @Inject
@@ -138,11 +141,11 @@ public class PartnershipRepository {
         session.persist(visiblePartner);
     }
 
-    public List<Object[]> visiblePartnerNames() {
+    public List<VisibleName> visiblePartnerNames() {
         return session.createQuery(
                         "select p.name, o.name from VisiblePartner v, Partner p, Partner o where p.partyId = v.id.partyId"
                                 + " and o.partyId = v.id.seesPartyId order by p.name, o.name",
-                        Object[].class)
+                        VisibleName.class)
                 .list();
     }
 

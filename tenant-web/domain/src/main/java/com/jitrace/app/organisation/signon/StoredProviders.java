@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.grantor.LastingAccess;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** The providers of organisations and the refresh tokens of their people, in the control database; secrets are encrypted. */
 @ApplicationScoped
@@ -36,7 +34,6 @@ class StoredProviders implements LastingAccess {
     private final FederatedAccounts accounts;
     private final Clock clock;
     private final GrantorQueries grantorQueries;
-    private final Session session;
     private final IdentityProviderRepository identityProviderRepository;
 
     @Inject
@@ -46,38 +43,30 @@ class StoredProviders implements LastingAccess {
             FederatedAccounts accounts,
             Clock clock,
             GrantorQueries grantorQueries,
-            Session session,
             IdentityProviderRepository identityProviderRepository) {
         this.databases = databases;
         this.sealing = sealing;
         this.accounts = accounts;
         this.clock = clock;
         this.grantorQueries = grantorQueries;
-        this.session = session;
         this.identityProviderRepository = identityProviderRepository;
     }
 
     Optional<Setup> of(OrganisationId organisation) {
         String id = organisation.value();
         return databases
-                .inControlTransaction(() -> Sql.of(
-                                "SELECT issuer, client_id, sealed_secret, scopes, group_roles, set_by, set_at, generation, kind, group_claim FROM identity_provider WHERE suspended_at = 0 AND organisation_id = ?",
-                                id)
-                        .list(
-                                session,
-                                row -> new Setup(
-                                        new IdentityProvider(
-                                                ProviderKind.valueOf(row.getString("kind")),
-                                                row.getString("issuer"),
-                                                row.getString("client_id"),
-                                                sealing.open(SECRET, id, row.getString("sealed_secret")),
-                                                row.getString("scopes"),
-                                                row.getString("group_claim"),
-                                                groups(row.getString("group_roles"))),
-                                        new Grantor(row.getString("set_by"), row.getInt("generation"), ""),
-                                        row.getLong("set_at"))))
-                .stream()
-                .findFirst();
+                .inControlTransaction(() -> identityProviderRepository.findActive(id))
+                .map(row -> new Setup(
+                        new IdentityProvider(
+                                row.kind(),
+                                row.issuer(),
+                                row.clientId(),
+                                sealing.open(SECRET, id, row.sealedSecret()),
+                                row.scopes(),
+                                row.groupClaim(),
+                                groups(row.groupRoles())),
+                        new Grantor(row.setBy(), row.generation(), ""),
+                        row.setAt()));
     }
 
     boolean isConfirmed(Setup setup) {
@@ -142,19 +131,14 @@ class StoredProviders implements LastingAccess {
     Optional<Standing> standing(String accountId, Duration period) {
         long now = clock.millis();
         return databases.inControlTransaction(() -> {
-            Optional<Standing> found = Sql.of(
-                            "SELECT sealed_token, vouched_at, asked_at FROM provider_grant WHERE account_id = ? FOR UPDATE",
-                            accountId)
-                    .list(
-                            session,
-                            row -> new Standing(
-                                    sealing.open(TOKEN, accountId, row.getString("sealed_token")),
-                                    row.getLong("vouched_at"),
-                                    now - row.getLong("asked_at") >= period.toMillis()))
-                    .stream()
-                    .findFirst();
+            Optional<Standing> found = identityProviderRepository
+                    .lockGrant(accountId)
+                    .map(grant -> new Standing(
+                            sealing.open(TOKEN, accountId, grant.sealedToken()),
+                            grant.vouchedAt(),
+                            now - grant.askedAt() >= period.toMillis()));
             if (found.filter(Standing::due).isPresent()) {
-                identityProviderRepository.markAsked(now, accountId);
+                identityProviderRepository.markAsked(accountId, now);
             }
             return found;
         });

@@ -58,11 +58,18 @@ class CopyingShops implements Subscriber {
     }
 
     private void copy(Party party) {
-        List<Site> shops = partnerships.newestState(party) == PartnershipState.ACTIVE
-                ? databases.inTransaction(party.organisation(), () -> siteRepository.own()).stream()
+        List<Site> copies = partnerships.newestState(party) == PartnershipState.ACTIVE
+                ? databases.inTransaction(party.organisation(), siteRepository::own).stream()
                         .filter(Site::sells)
+                        .map(shop -> shop.copiedFor(party.id()))
                         .toList()
                 : List.of();
-        databases.inTransaction(party.tenant(), () -> siteRepository.replaceCopies(party.id(), shops));
+        databases.inTransaction(party.tenant(), () -> {
+            if (!copies.equals(siteRepository.copiesOf(party.id()))) {
+                siteRepository.deleteCopiesOf(party.id());
+                siteRepository.store(copies);
+            }
+            return true;
+        });
     }
 }

@@ -1,12 +1,12 @@
 package com.jitrace.app.organisation.site;
 
+import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ListOutcome;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,7 +14,6 @@ import jakarta.inject.Inject;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Consumer;
-import org.hibernate.Session;
 
 /** Adds, changes and closes the signed-in organisation's sites, and those that a brand lists for its partners. */
 @ApplicationScoped
@@ -27,7 +26,6 @@ public class ManagingSites {
     private final SiteQueries siteQueries;
     private final Partners partners;
     private final Events events;
-    private final Session session;
     private final ConsoleZoneRepository consoleZoneRepository;
     private final SiteRepository siteRepository;
 
@@ -37,14 +35,12 @@ public class ManagingSites {
             SiteQueries siteQueries,
             Partners partners,
             Events events,
-            Session session,
             ConsoleZoneRepository consoleZoneRepository,
             SiteRepository siteRepository) {
         this.unitOfWork = unitOfWork;
         this.siteQueries = siteQueries;
         this.partners = partners;
         this.events = events;
-        this.session = session;
         this.consoleZoneRepository = consoleZoneRepository;
         this.siteRepository = siteRepository;
     }
@@ -71,7 +67,7 @@ public class ManagingSites {
     }
 
     private SiteChanges draft(PartnerDirectory known) {
-        return new SiteChanges(siteRepository.notCopied(), known, unitOfWork::newId);
+        return new SiteChanges(siteRepository.editable(), known, unitOfWork::newId);
     }
 
     ListOutcome change(Consumer<SiteChanges> forms, ImportRun run) {
@@ -94,18 +90,17 @@ public class ManagingSites {
         changed.stream()
                 .filter(site -> site.party().isEmpty())
                 .findFirst()
-                .ifPresent(own -> consoleZoneRepository.setIfUnset(own.region()));
+                .ifPresent(own -> consoleZoneRepository.setIfUnset(TimeZones.of(own.region())));
         events.publish(new SitesChanged(unitOfWork.newId(), changed.size()));
     }
 
     /** Consumers no longer see it, and its staff can no longer sell there; false when the organisation does not keep such a site. */
     public boolean close(String id) {
         return unitOfWork.inTransaction(() -> {
-            Sql editable = Sql.of("id = ? AND copied = 0", Sql.ascii(id));
-            if (siteRepository.where(editable).isEmpty()) {
+            if (siteRepository.findEditable(id).isEmpty()) {
                 return false;
             }
-            Sql.of("UPDATE site SET closed = 1 WHERE ?", editable).execute(session);
+            siteRepository.close(id);
             events.publish(new SitesChanged(unitOfWork.newId(), 1));
             return true;
         });

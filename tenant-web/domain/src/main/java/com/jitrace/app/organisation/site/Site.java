@@ -52,4 +52,9 @@ public record Site(
     Site seenByItsPartner() {
         return new Site(id, "", kind, name, region, city, gln, link, closed, false);
     }
+
+    /** As a brand keeps the own shop of this partner. */
+    Site copiedFor(String partner) {
+        return new Site(id, partner, kind, name, region, city, gln, link, false, false);
+    }
 }

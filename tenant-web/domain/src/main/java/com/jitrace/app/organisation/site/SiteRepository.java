@@ -3,20 +3,15 @@ package com.jitrace.app.organisation.site;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** The table of sites in one database, in the caller's transaction. */
+/** The sites in the open database, and who works at them. Lists are in the order of the names. */
 @Dependent
 public class SiteRepository {
-
-    private static final String COLUMNS = "id, party, kind, name, region, city, gln, link, closed, copied";
-    private static final int ROWS_PER_INSERT_MAX = 200;
-
     private final Session session;
 
     @Inject
@@ -24,14 +19,104 @@ public class SiteRepository {
         this.session = session;
     }
 
-    /** The sites that fit a condition on the table's columns, by name. */
+    /** The sites that fit a condition on the table's columns. Each component of {@link Site} is read from the column of its name. */
     public List<Site> where(Sql condition, int rowsMax) {
-        return Sql.of("SELECT " + COLUMNS + " FROM site WHERE ? ORDER BY name, id LIMIT ?", condition, rowsMax)
-                .list(session, SiteRepository::site);
+        return Sql.of(
+                        "SELECT site.*, NOT copied AS editable FROM site WHERE ? ORDER BY name, id LIMIT ?",
+                        condition,
+                        rowsMax)
+                .list(session, Site.class);
     }
 
-    List<Site> where(Sql condition) {
-        return where(condition, Integer.MAX_VALUE);
+    private List<Site> where(String condition, Object... values) {
+        return where(Sql.of(condition, values), Integer.MAX_VALUE);
+    }
+
+    /** Adds the sites, or replaces those with their ids. A file brings thousands, so they are written in bulk. */
+    void store(List<Site> sites) {
+        Sql.insert(
+                session,
+                "REPLACE INTO site (id, party, kind, name, region, city, gln, link, closed, copied)",
+                sites.stream()
+                        .map(site -> List.of(
+                                site.id(),
+                                site.party(),
+                                site.kind().name(),
+                                site.name(),
+                                site.region(),
+                                site.city(),
+                                site.gln(),
+                                site.link(),
+                                site.closed(),
+                                !site.editable()))
+                        .toList(),
+                "");
+    }
+
+    void close(String id) {
+        Sql.of("UPDATE site SET closed = 1 WHERE id = ? AND copied = 0", id).execute(session);
+    }
+
+    List<Site> all() {
+        return where("TRUE");
+    }
+
+    List<Site> own() {
+        return where("party = ''");
+    }
+
+    /** Its own sites, and those that it lists for its partners. */
+    List<Site> editable() {
+        return where("copied = 0");
+    }
+
+    Optional<Site> findEditable(String id) {
+        return where("id = ? AND copied = 0", Sql.ascii(id)).stream().findFirst();
+    }
+
+    List<Site> open(String idOrGln) {
+        return where("?", isOpen(idOrGln));
+    }
+
+    List<Site> openAndEditable(String idOrGln) {
+        return where("copied = 0 AND ?", isOpen(idOrGln));
+    }
+
+    /** Those that the brand itself lists for a partner. */
+    List<Site> listedFor(String party) {
+        return where("party = ? AND copied = 0", party);
+    }
+
+    List<Site> openListedFor(String party, String idOrGln) {
+        return where("party = ? AND copied = 0 AND ?", party, isOpen(idOrGln));
+    }
+
+    /** Only those that count for the goods of the partner's other brands too. */
+    List<Site> openListedForAnyBrand(String party, String idOrGln) {
+        return where("party = ? AND copied = 0 AND any_brand AND ?", party, isOpen(idOrGln));
+    }
+
+    private static Sql isOpen(String idOrGln) {
+        String name = Sql.ascii(idOrGln);
+        return Sql.of("closed = 0 AND ? <> '' AND (id = ? OR gln = ?)", name, name, name);
+    }
+
+    /** Without the copies of partners' own shops. */
+    public List<Site> openWithGln() {
+        return where("closed = 0 AND copied = 0 AND gln <> ''");
+    }
+
+    public List<Site> openWithGlnForAnyBrand(String party) {
+        return where("any_brand AND closed = 0 AND gln <> '' AND party = ?", party);
+    }
+
+    /** The copies of a partner's own shops, in its brand's database. */
+    List<Site> copiesOf(String party) {
+        return where("party = ? AND copied = 1", party);
+    }
+
+    void deleteCopiesOf(String party) {
+        Sql.of("DELETE FROM site WHERE party = ? AND copied = 1", party).execute(session);
     }
 
     /** The number of open sites of each partner. */
@@ -40,85 +125,31 @@ public class SiteRepository {
                 .sums(session);
     }
 
-    /** Adds the sites, or replaces those with their ids. */
-    void store(List<Site> sites) {
-        for (int first = 0; first < sites.size(); first += ROWS_PER_INSERT_MAX) {
-            Object[] rows = sites.subList(first, Math.min(sites.size(), first + ROWS_PER_INSERT_MAX)).stream()
-                    .map(one -> List.of(
-                            one.id(),
-                            one.party(),
-                            one.kind().name(),
-                            one.name(),
-                            one.region(),
-                            one.city(),
-                            one.gln(),
-                            one.link(),
-                            one.closed(),
-                            !one.editable()))
-                    .toArray();
-            Sql.of("REPLACE INTO site (" + COLUMNS + ") VALUES (?)" + ", (?)".repeat(rows.length - 1), rows)
-                    .execute(session);
-        }
-    }
-
-    /** Replaces the copies of a partner's own shops in its brand's database. */
-    boolean replaceCopies(String party, List<Site> shops) {
-        List<Site> copies = shops.stream()
-                .map(one -> new Site(
-                        one.id(),
-                        party,
-                        one.kind(),
-                        one.name(),
-                        one.region(),
-                        one.city(),
-                        one.gln(),
-                        one.link(),
-                        false,
-                        false))
-                .toList();
-        if (!copies.equals(where(Sql.of("party = ? AND copied = 1", party)))) {
-            Sql.of("DELETE FROM site WHERE party = ? AND copied = 1", party).execute(session);
-            store(copies);
-        }
-        return true;
-    }
-
-    private static Site site(ResultSet row) throws SQLException {
-        return new Site(
-                row.getString("id"),
-                row.getString("party"),
-                Site.Kind.valueOf(row.getString("kind")),
-                row.getString("name"),
-                row.getString("region"),
-                row.getString("city"),
-                row.getString("gln"),
-                row.getString("link"),
-                row.getBoolean("closed"),
-                !row.getBoolean("copied"));
-    }
-
     /** A query for the countries of the organisation's own open sites, as one text with blanks between them. */
     public static Sql ownCountries() {
         return Sql.of(
                 "SELECT COALESCE(GROUP_CONCAT(DISTINCT LEFT(region, 2) SEPARATOR ' '), '') FROM site WHERE party = '' AND closed = 0");
     }
 
-    List<Site> own() {
-        return this.where(Sql.of("party = ''"));
-    }
-
-    List<Site> notCopied() {
-        return this.where(Sql.of("copied = 0"));
-    }
-
-    List<Map.Entry<String, String>> staff() {
+    /** The id of each person's site, by the id of the account. */
+    Map<String, String> siteIdsByAccount() {
         return Sql.of("SELECT account_id, site_id FROM site_staff")
-                .list(session, row -> Map.entry(row.getString("account_id"), row.getString("site_id")));
+                .list(session, row -> Map.entry(row.getString("account_id"), row.getString("site_id")))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    void assignStaff(Optional<Site> found, String account) {
-        found.map(one -> Sql.of("REPLACE INTO site_staff (account_id, site_id) VALUES (?, ?)", account, one.id()))
-                .orElseGet(() -> Sql.of("DELETE FROM site_staff WHERE account_id = ?", account))
+    Optional<String> siteIdOf(String accountId) {
+        return Sql.of("SELECT site_id FROM site_staff WHERE account_id = ?", accountId)
+                .first(session, row -> row.getString("site_id"));
+    }
+
+    void assignStaff(String accountId, String siteId) {
+        Sql.of("REPLACE INTO site_staff (account_id, site_id) VALUES (?, ?)", accountId, siteId)
                 .execute(session);
+    }
+
+    void removeStaff(String accountId) {
+        Sql.of("DELETE FROM site_staff WHERE account_id = ?", accountId).execute(session);
     }
 }

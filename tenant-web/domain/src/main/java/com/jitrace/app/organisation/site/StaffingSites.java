@@ -45,8 +45,7 @@ public class StaffingSites {
 
     /** By the id of the site. */
     public Map<String, List<Team.Member>> staff() {
-        Map<String, String> siteOf = unitOfWork.inTransaction(() -> siteRepository.staff()).stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        Map<String, String> siteOf = unitOfWork.inTransaction(siteRepository::siteIdsByAccount);
         return active().stream()
                 .filter(member -> siteOf.containsKey(member.id()))
                 .collect(Collectors.groupingBy(member -> siteOf.getOrDefault(member.id(), "")));
@@ -66,7 +65,8 @@ public class StaffingSites {
             return false;
         }
         unitOfWork.inTransaction(() -> {
-            siteRepository.assignStaff(found, account);
+            found.ifPresentOrElse(
+                    one -> siteRepository.assignStaff(account, one.id()), () -> siteRepository.removeStaff(account));
             return true;
         });
         log.record(

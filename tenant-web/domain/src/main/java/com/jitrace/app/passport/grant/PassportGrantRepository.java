@@ -25,7 +25,7 @@ class PassportGrantRepository {
 
     List<PassportGrant> inForce(long now, Sql which) {
         return Sql.of(
-                        "SELECT id, holder, audience, subject_name, created_at, ends_at, " + Grantor.COLUMNS
+                        "SELECT id, holder, audience, subject_name, created_at, ends_at, " + GrantorFactQueries.COLUMNS
                                 + " FROM passport_grant WHERE revoked = 0 AND ends_at > ? AND ?",
                         now,
                         which)
@@ -38,13 +38,13 @@ class PassportGrantRepository {
                                 row.getString("subject_name"),
                                 row.getLong("created_at"),
                                 row.getLong("ends_at"),
-                                Grantor.read(row)));
+                                GrantorFactQueries.read(row)));
     }
 
     void insert(PassportGrant grant, String key, String audience, Optional<PassportSubject> covered, long now) {
         Sql.of(
                         "INSERT INTO passport_grant (id, token_hash, holder, audience, subject, subject_name, created_at, ends_at, revoked, "
-                                + Grantor.COLUMNS + ") VALUES (?, 0, ?)",
+                                + GrantorFactQueries.COLUMNS + ") VALUES (?, 0, ?)",
                         List.of(
                                 grant.id(),
                                 Secrets.sha256(key),
@@ -80,8 +80,9 @@ class PassportGrantRepository {
 
     List<Grantor> grantors(long now) {
         return Sql.of(
-                        "SELECT DISTINCT " + Grantor.COLUMNS + " FROM passport_grant WHERE revoked = 0 AND ends_at > ?",
+                        "SELECT DISTINCT " + GrantorFactQueries.COLUMNS
+                                + " FROM passport_grant WHERE revoked = 0 AND ends_at > ?",
                         now)
-                .list(session, Grantor::read);
+                .list(session, GrantorFactQueries::read);
     }
 }

@@ -80,18 +80,16 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
 
     /** The chain lifts a recall for one item only where that was recalled by its number. */
     RecallAfterSwap recall(
-            AssemblyQueries assemblyQueries,
-            BlockedParts.Factory blockedPartsFactory,
-            PartQueries partQueries,
-            ReadModelQueries readModelQueries) {
-        List<RecallFlag> ofItem = assemblyQueries.recalls(readModelQueries, item);
+            BlockedParts.Factory blockedPartsFactory, PartQueries partQueries, ReadModelQueries readModelQueries) {
+        List<RecallFlag> ofItem = readModelQueries.recalls(item.productId(), item.ref(), item.index());
         if (ofItem.isEmpty()) {
             return RecallAfterSwap.NONE;
         }
-        Set<String> noticesOfPart = assemblyQueries.recalls(readModelQueries, oldPart).stream()
-                .map(RecallFlag::doc)
-                .filter(notice -> !notice.isEmpty())
-                .collect(Collectors.toSet());
+        Set<String> noticesOfPart =
+                readModelQueries.recalls(oldPart.productId(), oldPart.ref(), oldPart.index()).stream()
+                        .map(RecallFlag::doc)
+                        .filter(notice -> !notice.isEmpty())
+                        .collect(Collectors.toSet());
         boolean becauseOfPart = ofItem.stream()
                 .allMatch(flag -> flag.target().scope().equals("items") && noticesOfPart.contains(flag.doc()));
         return !isInside && becauseOfPart && !hasAnotherRecalledPart(blockedPartsFactory, partQueries, readModelQueries)

@@ -1,24 +1,25 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.assembly.ShownPart.BuiltIn;
 import com.jitrace.app.supply.assembly.ShownPart.Condition;
 import com.jitrace.app.supply.assembly.ShownPart.Maker;
 import com.jitrace.app.supply.hold.StandardWords;
 import com.jitrace.app.supply.part.MakerQueries;
+import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.BuiltInPartQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.PartOriginQueries;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,66 +28,24 @@ import org.hibernate.Session;
 /** Reads the parts of one item that the brand shows to everyone, with one query in the caller's transaction on the brand's database. */
 @Dependent
 public class ShownPartQueries {
-    private static final String SHOWN_LINES = """
-            JOIN bill_line l ON l.part_id = %s AND l.shown AND l.bill_id =
-              (SELECT m.id FROM bill_of_material m WHERE m.product_id = ? ORDER BY m.version DESC LIMIT 1)
-            """;
-
-    /**
-     * Single pieces are checked for recalls and holds of themselves, their lot, their batch and their part number; counted pieces for those of their
-     * lot. A hold counts 1 if a supplier's notice has placed it, and else 2.
-     */
-    private static final String QUESTION = """
-            SELECT n.name, SUM(s.pieces), MIN(s.since), MAX(s.latest), BIT_OR(s.makers), MAX(s.recalled), MAX(s.held), MAX(s.unit), MAX(s.used) FROM (
-              SELECT l.part_id, p.part_last - p.part_first + 1 AS pieces, p.in_time AS since, p.in_time AS latest,
-                (SELECT COALESCE(BIT_OR(CASE WHEN e.author = ? AND NOT (e.act = 'commission' AND
-            """ + MakerQueries.isDrawn("e.ref") + """
-                ) THEN 1 ELSE 2 END), 0) FROM rm_event e
-                  WHERE e.ref = p.part_ref AND e.act IN ('commission', 'release')
-                    AND e.first_index <= p.part_last AND e.last_index >= p.part_first) AS makers,
-                EXISTS (SELECT 1 FROM rm_recall c WHERE c.lifted_at = 0
-                  AND (c.scope = 'product' AND c.target = l.part_id
-                    OR c.scope IN ('batch', 'items') AND c.target = p.part_ref
-                      AND c.first_index <= p.part_last AND c.last_index >= p.part_first
-                    OR c.scope = 'lot' AND EXISTS (SELECT 1 FROM rm_run r WHERE r.lot = c.target AND r.ref = p.part_ref
-                      AND r.first_index <= p.part_last AND r.last_index >= p.part_first))) AS recalled,
-                (SELECT COALESCE(MAX(IF(h.reason = ? AND h.placed_by_name = 'JiTrace', 1, 2)), 0) FROM part_hold h WHERE h.lifted_at = 0
-                  AND (h.scope = 'items' AND h.target = p.part_ref
-                      AND h.first_index <= p.part_last AND h.last_index >= p.part_first
-                    OR h.scope = 'lot' AND EXISTS (SELECT 1 FROM rm_run r WHERE r.lot = h.target AND r.ref = p.part_ref
-                      AND r.first_index <= p.part_last AND r.last_index >= p.part_first))) AS held, l.unit,
-                EXISTS (SELECT 1
-            """ + PartQueries.USED_PARTS + """
-                  AND u.part_ref = p.part_ref AND u.part_first <= p.part_last AND u.part_last >= p.part_first
-                  AND (u.parent_ref <> p.parent_ref OR u.parent_index <> p.parent_index)) AS used
-              FROM rm_part p JOIN rm_batch b ON b.ref = p.part_ref
-            """
-            + SHOWN_LINES.formatted("b.product_id")
-            + """
-              WHERE p.parent_ref = ? AND p.parent_index = ? AND p.out_leaf = 0
-              UNION ALL
-              SELECT l.part_id, k.qty,
-                (SELECT MIN(v.block_time) FROM rm_stock_event v WHERE v.to_holder = k.holder AND v.lot = k.lot),
-                (SELECT MAX(v.block_time) FROM rm_stock_event v WHERE v.to_holder = k.holder AND v.lot = k.lot),
-                0,
-                EXISTS (SELECT 1 FROM rm_recall c WHERE c.lifted_at = 0
-                  AND (c.scope = 'product' AND c.target = l.part_id OR c.scope = 'lot' AND c.target = k.lot)),
-                2 * EXISTS (SELECT 1 FROM part_hold h WHERE h.lifted_at = 0 AND h.scope = 'lot' AND h.target = k.lot), l.unit, FALSE
-              FROM rm_stock k JOIN rm_lot t ON t.id = k.lot
-            """ + SHOWN_LINES.formatted("t.product_id") + """
-              WHERE k.holder = ? AND k.qty > 0
-            ) s JOIN product n ON n.id = s.part_id GROUP BY s.part_id, n.name ORDER BY n.name, s.part_id
-            """;
+    /** A hold counts 1 if a supplier's notice has placed it, and else 2. */
+    private static final int HELD_BY_NOTICE = 1;
 
     private final Session session;
     private final BillOfMaterialRepository billOfMaterialRepository;
     private final PartQueries partQueries;
+    private final BatchQueries batchQueries;
 
     @Inject
-    ShownPartQueries(Session session, BillOfMaterialRepository billOfMaterialRepository, PartQueries partQueries) {
+    ShownPartQueries(
+            Session session,
+            BillOfMaterialRepository billOfMaterialRepository,
+            PartQueries partQueries,
+            BatchQueries batchQueries) {
         this.session = session;
         this.billOfMaterialRepository = billOfMaterialRepository;
         this.partQueries = partQueries;
+        this.batchQueries = batchQueries;
     }
 
     /**
@@ -96,38 +55,70 @@ public class ShownPartQueries {
      * @param brandParty the brand's party on the chain
      */
     public List<ShownPart> in(String product, String ref, int index, String brandParty) {
-        return session.doReturningWork(connection -> {
-            try (PreparedStatement query = connection.prepareStatement(QUESTION)) {
-                query.setString(1, brandParty);
-                query.setString(2, StandardWords.CRITICAL_FAULT.stored());
-                query.setString(3, product);
-                query.setString(4, ref);
-                query.setInt(5, index);
-                query.setString(6, product);
-                query.setString(7, ref + "/" + index);
-                try (ResultSet rows = query.executeQuery()) {
-                    List<ShownPart> shown = new ArrayList<>();
-                    while (rows.next()) {
-                        shown.add(part(rows));
-                    }
-                    return shown;
-                }
-            }
-        });
+        return Sql.of("""
+                SELECT n.name, SUM(s.pieces) AS all_pieces, MIN(s.since) AS first_time, MAX(s.latest) AS last_time, BIT_OR(s.makers) AS all_makers,
+                  MAX(s.recalled) AS any_recalled, MAX(s.held) AS hold, MAX(s.unit) AS material_unit, MAX(s.used) AS any_used
+                FROM (? UNION ALL ?) s JOIN product n ON n.id = s.part_id GROUP BY s.part_id, n.name ORDER BY n.name, s.part_id""", coded(product, ref, index, brandParty), counted(product, ref, index))
+                .list(session, ShownPartQueries::part);
+    }
+
+    /** Single pieces are checked for recalls and holds of themselves, their lot, their batch and their part number. */
+    private static Sql coded(String product, String ref, int index, String brandParty) {
+        Sql makers = Sql.of("""
+                SELECT COALESCE(BIT_OR(CASE WHEN e.author = ? AND NOT (e.act = 'commission' AND ?) THEN 1 ELSE 2 END), 0)
+                FROM (?) e WHERE e.ref = p.part_ref AND e.first_index <= p.part_last AND e.last_index >= p.part_first""", brandParty, Sql.of(MakerQueries.isDrawn("e.ref")), PartOriginQueries.makingSteps());
+        Sql held = Sql.of("""
+                SELECT COALESCE(MAX(IF(h.reason = ? AND h.placed_by_name = 'JiTrace', 1, 2)), 0) FROM part_hold h WHERE h.lifted_at = 0
+                  AND (h.scope = 'items' AND h.target = p.part_ref AND h.first_index <= p.part_last AND h.last_index >= p.part_first
+                    OR h.scope = 'lot' AND ?)""", StandardWords.CRITICAL_FAULT.stored(), BuiltInPartQueries.codedIsOfLot("h.target"));
+        return Sql.of(
+                """
+                SELECT l.part_id, p.part_last - p.part_first + 1 AS pieces, p.in_time AS since, p.in_time AS latest,
+                  (?) AS makers, ? AS recalled, (?) AS held, l.unit, ? AS used
+                FROM (?) p JOIN bill_line l ON l.part_id = p.product_id AND ?""",
+                makers,
+                BuiltInPartQueries.CODED_IS_RECALLED,
+                held,
+                BuiltInPartQueries.CODED_WAS_USED,
+                BuiltInPartQueries.codedPartsIn(ref, index),
+                isShownLine(product));
+    }
+
+    /** Counted pieces are checked for those of their lot. */
+    private static Sql counted(String product, String ref, int index) {
+        Sql arrivals =
+                Sql.of("(?) v WHERE v.holder = k.holder AND v.lot = k.lot", BuiltInPartQueries.countedArrivals());
+        return Sql.of(
+                """
+                SELECT l.part_id, k.qty, (SELECT MIN(v.block_time) FROM ?), (SELECT MAX(v.block_time) FROM ?), 0, ?,
+                  2 * EXISTS (SELECT 1 FROM part_hold h WHERE h.lifted_at = 0 AND h.scope = 'lot' AND h.target = k.lot), l.unit, FALSE
+                FROM (?) k JOIN bill_line l ON l.part_id = k.product_id AND ?""",
+                arrivals,
+                arrivals,
+                BuiltInPartQueries.COUNTED_IS_RECALLED,
+                BuiltInPartQueries.countedPartsIn(ref, index),
+                isShownLine(product));
+    }
+
+    private static Sql isShownLine(String product) {
+        return Sql.of(
+                "l.shown AND l.bill_id = (SELECT m.id FROM bill_of_material m WHERE m.product_id = ? ORDER BY m.version DESC LIMIT 1)",
+                product);
     }
 
     private static ShownPart part(ResultSet row) throws SQLException {
-        Condition condition =
-                row.getBoolean(6) ? Condition.RECALLED : row.getInt(7) > 0 ? Condition.HELD : Condition.IN_ORDER;
+        Condition condition = row.getBoolean("any_recalled")
+                ? Condition.RECALLED
+                : row.getInt("hold") > 0 ? Condition.HELD : Condition.IN_ORDER;
         return new ShownPart(
-                row.getString(1),
-                row.getLong(2),
-                new BuiltIn(row.getLong(3), row.getLong(4)),
-                Maker.of(row.getInt(5)),
+                row.getString("name"),
+                row.getLong("all_pieces"),
+                new BuiltIn(row.getLong("first_time"), row.getLong("last_time")),
+                Maker.of(row.getInt("all_makers")),
                 condition,
-                MaterialUnit.valueOf(row.getString(8)),
-                row.getBoolean(9),
-                condition == Condition.HELD && row.getInt(7) == 1);
+                MaterialUnit.valueOf(row.getString("material_unit")),
+                row.getBoolean("any_used"),
+                condition == Condition.HELD && row.getInt("hold") == HELD_BY_NOTICE);
     }
 
     /** The first few of each shown part number that have codes. */
@@ -139,10 +130,10 @@ public class ShownPartQueries {
                 .collect(Collectors.toSet());
         Map<String, List<PartQueries.CodedContent>> byPart =
                 partQueries.codedContents(ref, new Run.Span(index, index)).stream()
-                        .collect(Collectors.groupingBy(
-                                some -> Optional.ofNullable(session.find(CertifiedBatch.class, some.ref()))
-                                        .map(CertifiedBatch::productId)
-                                        .orElse("")));
+                        .collect(Collectors.groupingBy(some -> batchQueries
+                                .findBatch(some.ref())
+                                .map(CertifiedBatch::productId)
+                                .orElse("")));
         return shown.stream()
                 .flatMap(part -> byPart.getOrDefault(part, List.of()).stream()
                         .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())

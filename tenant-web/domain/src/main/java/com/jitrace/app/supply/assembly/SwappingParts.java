@@ -55,7 +55,6 @@ public class SwappingParts {
     private final Projector projector;
     private final ReadModelQueries readModelQueries;
     private final Outbox outbox;
-    private final AssemblyQueries assemblyQueries;
     private final BillOfMaterialRepository billOfMaterialRepository;
     private final BlockedParts.Factory blockedPartsFactory;
     private final PartQueries partQueries;
@@ -68,7 +67,6 @@ public class SwappingParts {
             Projector projector,
             ReadModelQueries readModelQueries,
             Outbox outbox,
-            AssemblyQueries assemblyQueries,
             BillOfMaterialRepository billOfMaterialRepository,
             BlockedParts.Factory blockedPartsFactory,
             PartQueries partQueries) {
@@ -78,7 +76,6 @@ public class SwappingParts {
         this.projector = projector;
         this.readModelQueries = readModelQueries;
         this.outbox = outbox;
-        this.assemblyQueries = assemblyQueries;
         this.billOfMaterialRepository = billOfMaterialRepository;
         this.blockedPartsFactory = blockedPartsFactory;
         this.partQueries = partQueries;
@@ -115,8 +112,7 @@ public class SwappingParts {
             if (!refusals.isEmpty()) {
                 return new NotSwapped(refusals);
             }
-            PartSwap.RecallAfterSwap recall =
-                    swap.recall(assemblyQueries, blockedPartsFactory, partQueries, readModelQueries);
+            PartSwap.RecallAfterSwap recall = swap.recall(blockedPartsFactory, partQueries, readModelQueries);
             Swapped swapped = new Swapped(
                     outbox.add(
                             brand,

@@ -3,6 +3,9 @@ package com.jitrace.app.supply.assembly;
 import com.jitrace.app.goods.movement.rule.UnfinishedGoods;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.supply.hold.BlockedContents;
+import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.sync.readmodel.BuiltInPartQueries;
+import com.jitrace.app.sync.readmodel.BuiltInPartQueries.ProductInside;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
@@ -15,6 +18,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Finds items whose assembly has begun and that are not complete, not checked, or contain blocked parts. An item is complete by the bill that was
@@ -22,46 +26,67 @@ import java.util.TreeMap;
  */
 @ApplicationScoped
 public class UnfinishedItems implements UnfinishedGoods {
+    /** @param until when the next version replaced it, in milliseconds since 1970 */
+    private record BillVersion(Bill bill, long until) {}
 
     private final ReadModelQueries readModelQueries;
     private final Clock clock;
-    private final AssemblyQueries assemblyQueries;
     private final BenchStepRepository benchStepRepository;
     private final BillOfMaterialRepository billOfMaterialRepository;
     private final BlockedContents.Factory blockedContentsFactory;
+    private final BuiltInPartQueries builtInPartQueries;
 
     @Inject
     UnfinishedItems(
             ReadModelQueries readModelQueries,
             Clock clock,
-            AssemblyQueries assemblyQueries,
             BenchStepRepository benchStepRepository,
             BillOfMaterialRepository billOfMaterialRepository,
-            BlockedContents.Factory blockedContentsFactory) {
+            BlockedContents.Factory blockedContentsFactory,
+            BuiltInPartQueries builtInPartQueries) {
         this.readModelQueries = readModelQueries;
         this.clock = clock;
-        this.assemblyQueries = assemblyQueries;
         this.benchStepRepository = benchStepRepository;
         this.billOfMaterialRepository = billOfMaterialRepository;
         this.blockedContentsFactory = blockedContentsFactory;
+        this.builtInPartQueries = builtInPartQueries;
     }
 
     @Override
     public Map<Integer, BlockReason> among(Act act, String ref, Run.Span items) {
         String product =
                 readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
-        List<AssemblyQueries.Version> bills = versions(product);
+        List<BillVersion> bills = versions(product);
         if (bills.isEmpty()) {
             return Map.of();
         }
         Map<Integer, BlockReason> found = ofMadeItems(ref, items);
-        List<Integer> incomplete = assemblyQueries.incomplete(bills, ref, items);
+        List<Integer> incomplete = incomplete(bills, ref, items);
         if (!incomplete.isEmpty() && act == Act.SHIP && isBuiltByPartners(product)) {
             incomplete.forEach(index -> found.remove(index, BlockReason.UNCHECKED));
         } else {
             incomplete.forEach(index -> found.put(index, BlockReason.INCOMPLETE));
         }
         return found;
+    }
+
+    private List<Integer> incomplete(List<BillVersion> bills, String ref, Run.Span items) {
+        return builtInPartQueries.productsInside(ref, items).stream()
+                .collect(Collectors.groupingBy(ProductInside::item))
+                .entrySet()
+                .stream()
+                .filter(item -> bills.stream().noneMatch(bill -> fills(item.getValue(), bill)))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static boolean fills(List<ProductInside> inside, BillVersion version) {
+        Map<String, Long> pieces =
+                inside.stream().collect(Collectors.toMap(ProductInside::product, ProductInside::pieces, Long::sum));
+        return inside.stream().allMatch(some -> some.lastBuiltInAt() < version.until())
+                && version.bill().lines().stream()
+                        .allMatch(line ->
+                                line.tracing() == Tracing.NONE || pieces.getOrDefault(line.part(), 0L) >= line.least());
     }
 
     private Map<Integer, BlockReason> ofMadeItems(String ref, Run.Span items) {
@@ -86,12 +111,12 @@ public class UnfinishedItems implements UnfinishedGoods {
                 .anyMatch(auth -> auth.allows("assemble", clock.millis()) && auth.covers(product));
     }
 
-    private List<AssemblyQueries.Version> versions(String product) {
+    private List<BillVersion> versions(String product) {
 
-        List<AssemblyQueries.Version> all = new ArrayList<>();
+        List<BillVersion> all = new ArrayList<>();
         long until = Long.MAX_VALUE;
         for (BillOfMaterial row : billOfMaterialRepository.versions(product)) {
-            all.add(new AssemblyQueries.Version(billOfMaterialRepository.bill(row), until));
+            all.add(new BillVersion(billOfMaterialRepository.bill(row), until));
             until = row.createdAt();
         }
         return all;

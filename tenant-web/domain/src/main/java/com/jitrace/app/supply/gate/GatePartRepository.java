@@ -12,6 +12,8 @@ import org.hibernate.Session;
 @Dependent
 public class GatePartRepository {
 
+    record PartAtGate(GatePart part, ReceivingGate gate) {}
+
     private final Session session;
 
     @Inject
@@ -25,10 +27,10 @@ public class GatePartRepository {
         List<GatePart> all = session
                 .createQuery(
                         "select p, g from GatePart p, ReceivingGate g where g.id = p.id.gateId and g.closedAt = 0",
-                        Object[].class)
+                        PartAtGate.class)
                 .list()
                 .stream()
-                .map(row -> (GatePart) row[0])
+                .map(PartAtGate::part)
                 .toList();
         Set<String> here = new HashSet<>();
         Set<String> others = new HashSet<>();

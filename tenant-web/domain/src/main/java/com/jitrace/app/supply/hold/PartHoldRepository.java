@@ -114,4 +114,8 @@ public class PartHoldRepository {
                 .setMaxResults(PartHoldRepository.ROWS_MAX)
                 .list();
     }
+
+    public void add(PartHold hold) {
+        session.persist(hold);
+    }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -170,9 +171,8 @@ public class PartRepository {
 
     List<BatchInCase> batchesInCases(List<String> parties, int labelsMax) {
         Sql query = Sql.of(
-                "SELECT unit, ref FROM rm_run r WHERE custodian IN (?) AND unit <> '' AND status = 'released'"
-                        + " AND EXISTS (SELECT 1 FROM part_record p WHERE p.ref = r.ref) GROUP BY unit, ref ORDER BY ref, MIN(first_index) LIMIT ?",
-                parties,
+                "SELECT unit, ref FROM (?) r WHERE EXISTS (SELECT 1 FROM part_record p WHERE p.ref = r.ref) GROUP BY unit, ref ORDER BY ref, MIN(first_index) LIMIT ?",
+                WhereaboutsQueries.packedRunsOf(parties),
                 labelsMax);
         return query.list(session, BatchInCase.class);
     }
@@ -211,5 +211,10 @@ public class PartRepository {
         return session.createQuery("select r.ref from StoredRecord r", String.class)
                 .setMaxResults(1)
                 .list();
+    }
+
+    /** Changes of these records are no longer looked for, or stored. */
+    public void detach(List<StoredRecord> records) {
+        records.forEach(session::detach);
     }
 }

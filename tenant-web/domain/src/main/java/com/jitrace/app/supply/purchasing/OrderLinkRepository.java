@@ -35,7 +35,7 @@ public class OrderLinkRepository {
     void replace(PartOrder.Key order, String tokenHash, long validUntil, Grantor grantor) {
         Sql.of(
                         "REPLACE INTO part_order_link (party_id, product_id, number, token_hash, valid_until, "
-                                + Grantor.COLUMNS + ") VALUES (?, ?)",
+                                + GrantorFactQueries.COLUMNS + ") VALUES (?, ?)",
                         List.of(order.party(), order.product(), order.number(), tokenHash, validUntil),
                         GrantorFactQueries.values(grantor))
                 .execute(session);
@@ -43,7 +43,7 @@ public class OrderLinkRepository {
 
     Optional<StoredLink> find(String tokenHash, long now, int uploadsMax) {
         return Sql.of(
-                        "SELECT party_id, product_id, number, " + Grantor.COLUMNS
+                        "SELECT party_id, product_id, number, " + GrantorFactQueries.COLUMNS
                                 + " FROM part_order_link WHERE token_hash = ? AND valid_until > ? AND uploads < ?",
                         tokenHash,
                         now,

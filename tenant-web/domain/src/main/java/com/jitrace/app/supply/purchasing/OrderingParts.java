@@ -4,7 +4,6 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.Allotting;
 import com.jitrace.app.supply.part.Customers;
@@ -16,7 +15,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Lets a manufacturer order parts with a due day, and the supplier answer with the day that it can keep. */
 @ApplicationScoped
@@ -39,7 +37,6 @@ public class OrderingParts {
     private final UnitOfWork work;
     private final Customers customers;
     private final Events events;
-    private final Session session;
     private final PartAllotmentRepository partAllotmentRepository;
     private final PartOrderRepository partOrderRepository;
 
@@ -48,13 +45,11 @@ public class OrderingParts {
             UnitOfWork work,
             Customers customers,
             Events events,
-            Session session,
             PartAllotmentRepository partAllotmentRepository,
             PartOrderRepository partOrderRepository) {
         this.work = work;
         this.customers = customers;
         this.events = events;
-        this.session = session;
         this.partAllotmentRepository = partAllotmentRepository;
         this.partOrderRepository = partOrderRepository;
     }
@@ -86,11 +81,12 @@ public class OrderingParts {
     /** Cancels what is not delivered yet. */
     public Outcome cancel(PartOrder.Key key) {
         return work.inTransaction(() -> {
-            Outcome outcome = change(key, Sql.of("cancelled_at = ?", work.now()));
-            if (outcome == Outcome.DONE) {
-                events.publish(new PartOrderCancelled(work.newId(), key.party(), key.product(), key.number()));
+            if (!isOpen(key)) {
+                return Outcome.NOT_OPEN;
             }
-            return outcome;
+            partOrderRepository.cancel(key, work.now());
+            events.publish(new PartOrderCancelled(work.newId(), key.party(), key.product(), key.number()));
+            return Outcome.DONE;
         });
     }
 
@@ -103,10 +99,10 @@ public class OrderingParts {
         String supplierName = work.user().organisationName();
         return customers
                 .<Outcome>each(customer -> {
-                    if (!customer.party().equals(key.party())
-                            || change(key, Sql.of("promised_day = ?", day.toEpochDay())) != Outcome.DONE) {
+                    if (!customer.party().equals(key.party()) || !isOpen(key)) {
                         return List.of();
                     }
+                    partOrderRepository.promise(key, day);
                     boolean late = find(key).orElseThrow().isPromisedLate();
                     partOrderRepository
                             .orderedBy(key)
@@ -142,13 +138,8 @@ public class OrderingParts {
         return customers.each(customer -> partOrderRepository.received(customer.name(), customer.party(), today()));
     }
 
-    private Outcome change(PartOrder.Key key, Sql change) {
-        if (find(key).filter(PartOrder::isOpen).isEmpty()) {
-            return Outcome.NOT_OPEN;
-        }
-        Sql.of("UPDATE part_order SET ? WHERE ?", change, PartOrderRepository.condition(key))
-                .execute(session);
-        return Outcome.DONE;
+    private boolean isOpen(PartOrder.Key key) {
+        return find(key).filter(PartOrder::isOpen).isPresent();
     }
 
     private Optional<PartOrder> find(PartOrder.Key key) {

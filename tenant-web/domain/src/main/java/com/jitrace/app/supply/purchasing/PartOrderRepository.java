@@ -16,9 +16,9 @@ import org.hibernate.Session;
 @Dependent
 class PartOrderRepository {
     private static final String ROWS = """
-        SELECT o.party_id, o.product_id, o.number, ?, d.name, o.pieces, o.due_day, o.promised_day, o.cancelled_at,
-               (SELECT COUNT(*) FROM receiving_part p WHERE p.order_id = o.id AND ?),
-               (SELECT COUNT(*) FROM receiving_part p WHERE p.order_id = o.id AND ? AND p.changed_at DIV 86400000 <= o.due_day)
+        SELECT o.party_id, o.product_id, o.number, ? AS partner, d.name AS part, o.pieces, o.due_day, o.promised_day, o.cancelled_at,
+               (SELECT COUNT(*) FROM receiving_part p WHERE p.order_id = o.id AND ?) AS delivered,
+               (SELECT COUNT(*) FROM receiving_part p WHERE p.order_id = o.id AND ? AND p.changed_at DIV 86400000 <= o.due_day) AS in_time
         FROM part_order o JOIN product d ON d.id = o.product_id JOIN partner s ON s.party_id = o.party_id
         WHERE ? ORDER BY o.filled OR o.cancelled_at > 0, o.due_day DESC, o.id LIMIT ?""";
 
@@ -29,7 +29,7 @@ class PartOrderRepository {
         this.session = session;
     }
 
-    static Sql condition(PartOrder.Key key) {
+    private static Sql condition(PartOrder.Key key) {
         return Sql.of(
                 "party_id = ? AND product_id = ? AND number = ?",
                 Sql.ascii(key.party()),
@@ -37,7 +37,7 @@ class PartOrderRepository {
                 key.number());
     }
 
-    List<PartOrder> list(Sql partnerName, Sql wanted, LocalDate today) {
+    private List<PartOrder> list(Sql partnerName, Sql wanted, LocalDate today) {
         return Sql.of(
                         ROWS,
                         partnerName,
@@ -85,7 +85,7 @@ class PartOrderRepository {
         LocalDate due = LocalDate.ofEpochDay(row.getInt("due_day"));
         Optional<LocalDate> promised =
                 Optional.of(row.getLong("promised_day")).filter(day -> day > 0).map(LocalDate::ofEpochDay);
-        int delivered = row.getInt(10);
+        int delivered = row.getInt("delivered");
         PartOrder.State state = promised.isPresent() ? PartOrder.State.CONFIRMED : PartOrder.State.ORDERED;
         if (delivered >= row.getInt("pieces")) {
             state = PartOrder.State.DELIVERED;
@@ -95,14 +95,24 @@ class PartOrderRepository {
             state = PartOrder.State.LATE;
         }
         return new PartOrder(
-                new PartOrder.Key(row.getString(1), row.getString(2), row.getString(3)),
-                row.getString(4),
-                row.getString(5),
+                new PartOrder.Key(row.getString("party_id"), row.getString("product_id"), row.getString("number")),
+                row.getString("partner"),
+                row.getString("part"),
                 row.getInt("pieces"),
                 due,
                 promised,
                 delivered,
-                row.getInt(11),
+                row.getInt("in_time"),
                 state);
+    }
+
+    void cancel(PartOrder.Key key, long now) {
+        Sql.of("UPDATE part_order SET cancelled_at = ? WHERE ?", now, condition(key))
+                .execute(session);
+    }
+
+    void promise(PartOrder.Key key, LocalDate day) {
+        Sql.of("UPDATE part_order SET promised_day = ? WHERE ?", day.toEpochDay(), condition(key))
+                .execute(session);
     }
 }

@@ -13,9 +13,11 @@ import com.jitrace.app.supply.hold.BlockedParts;
 import com.jitrace.app.supply.part.Customers;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
+import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -34,11 +36,6 @@ public class SupplierRatingQueries {
     public static final int REFUSED_PIECES_MAX = 200;
 
     private static final Duration NEW_FOR = Duration.ofDays(7);
-    private static final String PLACES = """
-        SELECT CASE WHEN status = 'released' AND addressee = ? THEN 'coming'
-                    WHEN status = 'released' AND custodian = ? AND addressee = '' THEN 'here' ELSE status END AS place_of, SUM(items)
-        FROM rm_holding WHERE ref IN (?) GROUP BY place_of""";
-
     /** Pieces of a part number that a manufacturer holds back or has recalled. */
     public record Stopped(String customer, String part, long held, long recalled) {}
 
@@ -71,6 +68,7 @@ public class SupplierRatingQueries {
     private final OrderingParts orders;
     private final Session session;
     private final BlockedParts.Factory blockedPartsFactory;
+    private final WhereaboutsQueries whereaboutsQueries;
 
     @Inject
     SupplierRatingQueries(
@@ -80,7 +78,8 @@ public class SupplierRatingQueries {
             ReadModelQueries readModelQueries,
             OrderingParts orders,
             Session session,
-            BlockedParts.Factory blockedPartsFactory) {
+            BlockedParts.Factory blockedPartsFactory,
+            WhereaboutsQueries whereaboutsQueries) {
         this.unitOfWork = unitOfWork;
         this.customers = customers;
         this.organisations = organisations;
@@ -88,6 +87,7 @@ public class SupplierRatingQueries {
         this.orders = orders;
         this.session = session;
         this.blockedPartsFactory = blockedPartsFactory;
+        this.whereaboutsQueries = whereaboutsQueries;
     }
 
     /** By the names of part and supplier. */
@@ -149,10 +149,10 @@ public class SupplierRatingQueries {
     public List<Stopped> newlyStopped() {
         long since = unitOfWork.now() - NEW_FOR.toMillis();
         return stopped(Sql.of(
-                "EXISTS (SELECT 1 FROM part_draw d, (SELECT target FROM part_hold WHERE placed_at > ? UNION SELECT target FROM rm_recall WHERE block_time > ?) n"
+                "EXISTS (SELECT 1 FROM part_draw d, (SELECT target FROM part_hold WHERE placed_at > ? UNION ?) n"
                         + " WHERE d.allotment_id = a.id AND n.target IN (d.ref, a.product_id))",
                 since,
-                since));
+                BatchQueries.recalledAfter(since)));
     }
 
     private List<Stopped> stopped(Sql wanted) {
@@ -210,7 +210,7 @@ public class SupplierRatingQueries {
     }
 
     private SupplyFigures.Whereabouts whereabouts(Supply supply, String brand, Blocked blocked) {
-        Map<String, Long> places = Sql.of(PLACES, brand, brand, supply.refs()).sums(session);
+        WhereaboutsQueries.Counts counts = whereaboutsQueries.countFor(brand, supply.refs());
         long atGate = Sql.of(
                         "SELECT COUNT(*) FROM ? AND r.addressee <> '' AND p.ref IN (?)",
                         WaitingPartQueries.lying(brand),
@@ -223,12 +223,12 @@ public class SupplierRatingQueries {
                         brand)
                 .number(session);
         return new SupplyFigures.Whereabouts(
-                places.getOrDefault("coming", 0L) - atGate,
+                counts.coming() - atGate,
                 atGate,
-                places.getOrDefault("here", 0L) - blocked.inStock(),
+                counts.inStock() - blocked.inStock(),
                 blocked.inStock(),
-                places.getOrDefault(ItemState.CONSUMED, 0L),
-                places.getOrDefault(ItemState.DESTROYED, 0L),
+                counts.consumed(),
+                counts.destroyed(),
                 sentBack);
     }
 

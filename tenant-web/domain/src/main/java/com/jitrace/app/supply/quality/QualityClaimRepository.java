@@ -3,6 +3,8 @@ package com.jitrace.app.supply.quality;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Customers;
 import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.PartOriginQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -18,7 +20,7 @@ class QualityClaimRepository {
 
     private static final String ROWS = """
         SELECT c.*, ? AS partner, n.words, n.remedy, n.severity, n.state = 'CLOSED' AS settled,
-               COALESCE((SELECT p.name FROM rm_batch b JOIN product p ON p.id = b.product_id WHERE b.ref = LEFT(c.items, 5)), '') AS part
+               COALESCE((SELECT p.name FROM product p WHERE p.id = (?)), '') AS part
         FROM quality_claim c JOIN quality_notice n ON n.id = c.notice_id JOIN partner s ON s.party_id = c.party_id
         WHERE ? ORDER BY c.sent_at DESC, c.id LIMIT ?""";
 
@@ -29,26 +31,27 @@ class QualityClaimRepository {
         this.session = session;
     }
 
-    List<Claim> list(Sql partnerName, Sql wanted) {
-        return Sql.of(ROWS, partnerName, wanted, ROWS_MAX).list(session, row -> {
-            Claim.State last = Claim.State.valueOf(row.getString("state"));
-            return new Claim(
-                    row.getString("id"),
-                    row.getString("partner"),
-                    row.getString("part"),
-                    row.getString("items"),
-                    new FaultDescription(
-                            row.getString("words"),
-                            row.getString("remedy"),
-                            Severity.valueOf(row.getString("severity"))),
-                    LocalDate.ofEpochDay(row.getInt("due_day")),
-                    row.getBoolean("settled") ? Claim.State.SETTLED : last,
-                    new Claim.Reply(
-                            last,
-                            row.getString("answer"),
-                            row.getString("answered_by_name"),
-                            row.getLong("changed_at")));
-        });
+    private List<Claim> list(Sql partnerName, Sql wanted) {
+        return Sql.of(ROWS, partnerName, BatchQueries.productOf(Sql.of("LEFT(c.items, 5)")), wanted, ROWS_MAX)
+                .list(session, row -> {
+                    Claim.State last = Claim.State.valueOf(row.getString("state"));
+                    return new Claim(
+                            row.getString("id"),
+                            row.getString("partner"),
+                            row.getString("part"),
+                            row.getString("items"),
+                            new FaultDescription(
+                                    row.getString("words"),
+                                    row.getString("remedy"),
+                                    Severity.valueOf(row.getString("severity"))),
+                            LocalDate.ofEpochDay(row.getInt("due_day")),
+                            row.getBoolean("settled") ? Claim.State.SETTLED : last,
+                            new Claim.Reply(
+                                    last,
+                                    row.getString("answer"),
+                                    row.getString("answered_by_name"),
+                                    row.getLong("changed_at")));
+                });
     }
 
     List<Claim> ofSupplier(String name, String party) {
@@ -89,8 +92,9 @@ class QualityClaimRepository {
 
     List<String> unclaimedMakers(List<Origin.Stretch> items, String qualityNoticeId) {
         return Sql.of(
-                        "SELECT DISTINCT author FROM rm_event WHERE ref IN (?) AND act = 'commission' AND author IN (SELECT party_id FROM partner)"
+                        "SELECT DISTINCT author FROM (?) making WHERE ref IN (?) AND act = 'commission' AND author IN (SELECT party_id FROM partner)"
                                 + " AND author NOT IN (SELECT party_id FROM quality_claim WHERE notice_id = ?)",
+                        PartOriginQueries.makingSteps(),
                         items.stream().map(Origin.Stretch::ref).toList(),
                         qualityNoticeId)
                 .texts(session);

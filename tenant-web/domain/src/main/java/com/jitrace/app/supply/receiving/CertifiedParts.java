@@ -10,6 +10,7 @@ import com.jitrace.app.supply.part.RecordFactQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.PartOriginQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
@@ -35,7 +36,7 @@ final class CertifiedParts {
     private final BlockedParts blocked;
     private final RecordFactQueries records;
     private final PartDrawRepository partDrawRepository;
-    private final ReceivingQueries receivingQueries;
+    private final PartOriginQueries partOriginQueries;
     private final UnitRepository unitRepository;
     private final Map<Question, Boolean> authorised = new HashMap<>();
 
@@ -43,13 +44,13 @@ final class CertifiedParts {
             BlockedParts.Factory blockedPartsFactory,
             PartDrawRepository partDrawRepository,
             RecordFactQueries.Factory recordFactQueriesFactory,
-            ReceivingQueries receivingQueries,
+            PartOriginQueries partOriginQueries,
             UnitRepository unitRepository,
             ReadModelQueries readModelQueries,
             SupplierAuthorisation authority,
             long now) {
         this.partDrawRepository = partDrawRepository;
-        this.receivingQueries = receivingQueries;
+        this.partOriginQueries = partOriginQueries;
         this.unitRepository = unitRepository;
 
         this.readModelQueries = readModelQueries;
@@ -88,7 +89,7 @@ final class CertifiedParts {
         private final PartObstacles obstacles;
         private final boolean approved;
         private final BitSet wanted = new BitSet();
-        private final Map<Integer, ReceivingQueries.Making> makings = new HashMap<>();
+        private final Map<Integer, PartOriginQueries.Making> makings = new HashMap<>();
         private final Map<Integer, RecordFactQueries.RecordFacts> recorded = new HashMap<>();
 
         Batch(String ref, String product, Run.Span span, List<Run> runs) {
@@ -97,8 +98,8 @@ final class CertifiedParts {
             this.approved = !partDrawRepository.isFromWithdrawnSource(ref);
             this.obstacles = blocked.obstacles(product, ref, span, now, "");
             runs.forEach(run -> wanted.set(run.first(), run.last() + 1));
-            receivingQueries
-                    .makings(ref, span.last(), span.first())
+            partOriginQueries
+                    .makings(ref, span.first(), span.last())
                     .forEach(made ->
                             within(made.first(), made.last()).forEach(index -> makings.putIfAbsent(index, made)));
             records.of(ref, span)
@@ -152,7 +153,7 @@ final class CertifiedParts {
         /** @param enteredFor is judged in place of the manufacturer, which has signed for it */
         private ScanFacts.Known facts(
                 int index, ItemState state, ScanFacts.Warnings warnings, Optional<String> enteredFor) {
-            ReceivingQueries.Making made = Optional.ofNullable(makings.get(index))
+            PartOriginQueries.Making made = Optional.ofNullable(makings.get(index))
                     .map(signed -> enteredFor.map(signed::by).orElse(signed))
                     .orElse(null);
             return new ScanFacts.Known(
@@ -174,7 +175,7 @@ final class CertifiedParts {
         private final BlockedParts.Factory blockedPartsFactory;
         private final PartDrawRepository partDrawRepository;
         private final RecordFactQueries.Factory recordFactQueriesFactory;
-        private final ReceivingQueries receivingQueries;
+        private final PartOriginQueries partOriginQueries;
         private final UnitRepository unitRepository;
 
         @Inject
@@ -182,12 +183,12 @@ final class CertifiedParts {
                 BlockedParts.Factory blockedPartsFactory,
                 PartDrawRepository partDrawRepository,
                 RecordFactQueries.Factory recordFactQueriesFactory,
-                ReceivingQueries receivingQueries,
+                PartOriginQueries partOriginQueries,
                 UnitRepository unitRepository) {
             this.blockedPartsFactory = blockedPartsFactory;
             this.partDrawRepository = partDrawRepository;
             this.recordFactQueriesFactory = recordFactQueriesFactory;
-            this.receivingQueries = receivingQueries;
+            this.partOriginQueries = partOriginQueries;
             this.unitRepository = unitRepository;
         }
 
@@ -196,7 +197,7 @@ final class CertifiedParts {
                     blockedPartsFactory,
                     partDrawRepository,
                     recordFactQueriesFactory,
-                    receivingQueries,
+                    partOriginQueries,
                     unitRepository,
                     readModelQueries,
                     authority,

@@ -13,6 +13,7 @@ import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.readmodel.PartOriginQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -94,11 +95,10 @@ public class DecidedScanQueries {
                 user.required().organisation(),
                 () -> Sql.of(
                                 "SELECT id, decided_at, place FROM receiving_scan WHERE ref = ? AND item_index = ? UNION SELECT id, decided_at, place FROM receiving_scan WHERE unit_id IN"
-                                        + " (SELECT via_unit FROM rm_event WHERE ref = ? AND act = 'ship' AND ? BETWEEN first_index AND last_index) ORDER BY decided_at, place LIMIT ?",
+                                        + " (?) ORDER BY decided_at, place LIMIT ?",
                                 ref,
                                 index,
-                                ref,
-                                index,
+                                PartOriginQueries.shippingUnitsOf(ref, index),
                                 ROWS_MAX)
                         .texts(session)
                         .stream()

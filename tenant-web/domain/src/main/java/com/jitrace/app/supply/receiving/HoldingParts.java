@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Holds parts back because of their quality, and lifts holds. */
 @ApplicationScoped
@@ -36,7 +35,6 @@ public class HoldingParts {
     private final Clock clock;
     private final Ids ids;
     private final Events events;
-    private final Session session;
     private final ReceivingGateRepository receivingGateRepository;
     private final PartHoldRepository partHoldRepository;
     private final GateMemoryRepository gateMemoryRepository;
@@ -49,7 +47,6 @@ public class HoldingParts {
             Clock clock,
             Ids ids,
             Events events,
-            Session session,
             ReceivingGateRepository receivingGateRepository,
             PartHoldRepository partHoldRepository,
             GateMemoryRepository gateMemoryRepository,
@@ -59,7 +56,6 @@ public class HoldingParts {
         this.user = user;
         this.clock = clock;
         this.ids = ids;
-        this.session = session;
         this.receivingGateRepository = receivingGateRepository;
         this.partHoldRepository = partHoldRepository;
         this.gateMemoryRepository = gateMemoryRepository;
@@ -88,7 +84,7 @@ public class HoldingParts {
         List<PartHold> holds = targets.stream()
                 .map(target -> new PartHold(ids.next(), target, reason, who, now))
                 .toList();
-        holds.forEach(session::persist);
+        holds.forEach(partHoldRepository::add);
         events.publish(new HoldChanged(holds.getFirst().id(), false));
         return holds.stream().map(PartHold::id).toList();
     }

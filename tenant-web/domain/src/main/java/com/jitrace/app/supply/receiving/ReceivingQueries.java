@@ -14,13 +14,6 @@ import org.hibernate.Session;
 /** What this package reads from the tables of others. */
 @Dependent
 class ReceivingQueries {
-    record Making(int first, int last, String author, String act, String region, long time) {
-        /** The entry's place is that of its signer. */
-        Making by(String maker) {
-            return new Making(first, last, maker, act, "", time);
-        }
-    }
-
     private final Session session;
     private final ReceivingGateRepository receivingGateRepository;
 
@@ -44,24 +37,6 @@ class ReceivingQueries {
                 ? Optional.empty()
                 : Optional.ofNullable(session.find(ReceivingGate.class, Sql.ascii(gate)))
                         .map(found -> new GateMovement(act, found.region(), goods, parts));
-    }
-
-    List<Making> makings(String ref, int last, int first) {
-        return Sql.of(
-                        "SELECT first_index, last_index, author, act, region, block_time FROM rm_event WHERE ref = ? AND act IN ('commission', 'release')"
-                                + " AND first_index <= ? AND last_index >= ? ORDER BY leaf_index",
-                        ref,
-                        last,
-                        first)
-                .list(
-                        session,
-                        row -> new Making(
-                                row.getInt("first_index"),
-                                row.getInt("last_index"),
-                                row.getString("author"),
-                                row.getString("act"),
-                                row.getString("region"),
-                                row.getLong("block_time")));
     }
 
     void flush() {

@@ -17,7 +17,7 @@ import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.gate.ReceivingGate;
-import com.jitrace.app.sync.readmodel.RunRepository;
+import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -36,10 +36,8 @@ public class WaitingPartQueries {
     public static final int ROWS_MAX = 100;
 
     /** The rows {@code p} of the parts that gates have seen, with their runs {@code r}; sold parts may be missing. */
-    public static final Sql WITH_RUNS = Sql.of("""
-        receiving_part p JOIN rm_run r ON r.ref = p.ref AND r.first_index = (
-            SELECT f.first_index FROM rm_run f WHERE f.ref = p.ref AND f.first_index <= p.item_index
-            ORDER BY f.first_index DESC LIMIT 1) AND ?""", RunRepository.isUnmarked("p.item_index"));
+    public static final Sql WITH_RUNS =
+            Sql.of("receiving_part p ?", WhereaboutsQueries.joinRunOf("p.ref", "p.item_index"));
 
     private static final String LYING = """
         ? WHERE p.state IN ('ASIDE', 'MEASURE', 'FETCH') AND r.status = 'released'

@@ -5,6 +5,7 @@ import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.part.StoredSeal;
 import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -74,14 +75,14 @@ class RegistrationQueries {
                         "select r.firstIndex, r.lastIndex from StoredRecord r where r.ref = :ref and r.firstIndex <= :last"
                                 + " and r.lastIndex >= :first and not exists (select o.id from OutboxRow o"
                                 + " where o.id = r.outboxId and o.state = :refused)",
-                        Object[].class)
+                        Run.Span.class)
                 .setParameter("ref", within.ref())
                 .setParameter("first", within.first())
                 .setParameter("last", within.last())
                 .setParameter("refused", OutboxRow.State.REFUSED)
                 .list()
                 .stream()
-                .map(row -> new WritingRecords.Span(within.ref(), (Integer) row[0], (Integer) row[1]))
+                .map(span -> new WritingRecords.Span(within.ref(), span.first(), span.last()))
                 .toList();
     }
 }

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hibernate.Session;
 
 /** Finds the start of a trace from a user's text. Goods that the organisation may not see give the same empty answer as goods that do not exist. */
 @ApplicationScoped
@@ -39,7 +38,6 @@ class TraceStartResolver {
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
     private final LotRepository lotRepository;
-    private final Session session;
     private final SupplyShipmentRepository supplyShipmentRepository;
     private final PartRepository partRepository;
     private final PartQueries partQueries;
@@ -50,7 +48,6 @@ class TraceStartResolver {
             CodeLookup codeLookup,
             ReadModelQueries readModelQueries,
             LotRepository lotRepository,
-            Session session,
             SupplyShipmentRepository supplyShipmentRepository,
             PartRepository partRepository,
             PartQueries partQueries) {
@@ -58,7 +55,6 @@ class TraceStartResolver {
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
         this.lotRepository = lotRepository;
-        this.session = session;
         this.supplyShipmentRepository = supplyShipmentRepository;
         this.partRepository = partRepository;
         this.partQueries = partQueries;
@@ -163,7 +159,7 @@ class TraceStartResolver {
         records.forEach(record ->
                 join(numbered, new Origin.Stretch(record.ref(), new Run.Span(record.first(), record.last()))));
         // each query would look through the thousands of records of a lot for changes
-        records.forEach(session::detach);
+        partRepository.detach(records);
         return lots == 1 ? visible(text, numbered) : Optional.empty();
     }
 

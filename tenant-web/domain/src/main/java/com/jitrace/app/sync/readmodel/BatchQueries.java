@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** Reads and writes the tables {@code rm_batch}, {@code rm_lot}, {@code rm_product} and {@code rm_recall} in the open database. */
+/** Queries about the certified batches, lots and products and their recalls, in the open database. */
 @Dependent
 public class BatchQueries {
 
@@ -79,5 +79,25 @@ public class BatchQueries {
     List<String> recallTargets() {
         return Sql.of("SELECT DISTINCT IF(scope = ?, scope, target) FROM rm_recall", KnownRecalls.SOME_UNIT)
                 .texts(session);
+    }
+
+    /** How many of these batches the organisation has issued. */
+    public long countOwn(Set<String> refs) {
+        return Sql.of("SELECT COUNT(*) FROM rm_batch WHERE ref IN (?)", refs).number(session);
+    }
+
+    /** The number of items in a batch; 0 if the organisation has not issued it. */
+    public long sizeOf(String ref) {
+        return Sql.of("SELECT MAX(count) FROM rm_batch WHERE ref = ?", ref).number(session);
+    }
+
+    /** A subquery for the id of the product of the batch that this expression names. */
+    public static Sql productOf(Sql ref) {
+        return Sql.of("SELECT product_id FROM rm_batch WHERE ref = ?", ref);
+    }
+
+    /** A subquery for what was recalled after this time, with the column {@code target}: a batch's ref, or the id of a product, lot or unit. */
+    public static Sql recalledAfter(long time) {
+        return Sql.of("SELECT target FROM rm_recall WHERE block_time > ?", time);
     }
 }

@@ -33,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import org.hibernate.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -234,7 +233,6 @@ class SendingWebhooksTest {
                 APPLICATION.the(Keyring.class),
                 new SecureRandom(),
                 real,
-                APPLICATION.the(Session.class),
                 APPLICATION.the(WebhookRepository.class));
         Webhook webhook = listed().webhook();
         TestReceiver.guard()

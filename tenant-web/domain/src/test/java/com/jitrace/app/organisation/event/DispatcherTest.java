@@ -22,7 +22,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -231,7 +230,6 @@ public class DispatcherTest {
                         new WebNode(node.repeat(32)),
                         APPLICATION.clock(),
                         APPLICATION.the(WorkRunner.class),
-                        APPLICATION.the(Session.class),
                         APPLICATION.the(EventCursorRepository.class))
                 .deliver(new Turn(BRAND, APPLICATION.clock()), new Recorder(type, repeatsSeveral, delivered, handling));
     }

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Compares the events of a capture with those that the organisation has. One that is stored runs again only while it waits. */
 final class ArrivedEvents {
@@ -31,13 +30,13 @@ final class ArrivedEvents {
     private final long ownWaiting;
 
     ArrivedEvents(
-            CaptureQueries captureQueries,
+            long height,
             OpenEventRepository openEventRepository,
             EpcisEventRepository epcisEventRepository,
             EpcisCaptureRepository rows) {
-        Session session = rows.session();
-        height = captureQueries.height();
-        Map<Integer, KeptEvent> events = CaptureJobRepository.allPending(rows);
+
+        this.height = height;
+        Map<Integer, KeptEvent> events = rows.pending();
         Map<Integer, KeptEvent> asEarlier = new HashMap<>();
         events.forEach((place, event) -> event.withEarlierHash().ifPresent(other -> asEarlier.put(place, other)));
 

@@ -1,18 +1,32 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.format.KeptEvent;
-import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.EntryFeedQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Reads and writes the tables {@code epcis_capture}, {@code epcis_fault}, {@code epcis_pending} and {@code epcis_submission} in the open database. */
+/** The queue of captures in the open database, and the submissions that they wait for. */
 @Dependent
 class CaptureJobRepository {
+    static final Sql IS_OPEN = Sql.of("state IN ('NEW', 'PLANNED')");
+
+    /** @param awaitedBatches one on each line */
+    record OpenRow(
+            long number,
+            String id,
+            String accountId,
+            Capture.OnError onError,
+            boolean planned,
+            int failures,
+            int revision,
+            boolean automatic,
+            long seenHeight,
+            String awaitedBatches,
+            long awaitedUntil) {}
+
     /** @param decided whether it is refused, or final and in the read model */
     record Sent(long submission, int sending, boolean decided, String refusal) {}
 
@@ -28,15 +42,16 @@ class CaptureJobRepository {
     /** An organisation's captures are worked on in the order in which they came. */
     Optional<OpenCapture> oldestOpen() {
         return Sql.of(
-                        "SELECT number, id, account_id, on_error = 'ROLLBACK', state = 'PLANNED', failures, revision, automatic, seen_height, awaited_batches, awaited_until FROM epcis_capture FORCE INDEX (epcis_capture_state) WHERE "
-                                + OpenCapture.IS_OPEN + " ORDER BY number LIMIT 1")
-                .list(session, (row) -> new OpenCapture(this, epcisCaptureRepositoryFactory, row))
-                .stream()
-                .findFirst();
+                        "SELECT number, id, account_id, on_error, state = 'PLANNED' AS planned, failures, revision, automatic, seen_height, awaited_batches, awaited_until"
+                                + " FROM epcis_capture FORCE INDEX (epcis_capture_state) WHERE ? ORDER BY number LIMIT 1",
+                        IS_OPEN)
+                .first(session, OpenRow.class)
+                .map(row -> new OpenCapture(this, epcisCaptureRepositoryFactory, row));
     }
 
-    static Map<Integer, KeptEvent> allPending(EpcisCaptureRepository rows) {
-        return rows.pending(Sql.of("TRUE"));
+    /** An open capture is due at once. */
+    static Sql dueTime() {
+        return Sql.of("SELECT 0 FROM epcis_capture WHERE ? LIMIT 1", IS_OPEN);
     }
 
     long insert(String id, String accountId, Capture.OnError onError, long now) {
@@ -50,11 +65,10 @@ class CaptureJobRepository {
     }
 
     long countOpen() {
-        return Sql.of("SELECT COUNT(*) FROM epcis_capture WHERE " + OpenCapture.IS_OPEN)
-                .number(session);
+        return Sql.of("SELECT COUNT(*) FROM epcis_capture WHERE ?", IS_OPEN).number(session);
     }
 
-    List<Capture> listBefore(String before, int rowsMax, int errorsInListsMax) {
+    List<Capture> listBefore(String before, int rowsMax, int errorsMax) {
         return Sql.of(
                         "SELECT number FROM epcis_capture WHERE NOT automatic AND number < ? ORDER BY number DESC LIMIT ?",
                         before.isEmpty()
@@ -68,24 +82,7 @@ class CaptureJobRepository {
                         session,
                         row -> epcisCaptureRepositoryFactory
                                 .create(row.getLong("number"))
-                                .read(errorsInListsMax));
-    }
-
-    void makePendingAgain(long number) {
-        Sql.of(
-                        "INSERT INTO epcis_pending (capture, place, " + EpcisEventRepository.KEPT_COLUMNS
-                                + ") SELECT capture, place, " + EpcisEventRepository.KEPT_COLUMNS
-                                + " FROM epcis_open WHERE capture = ? AND NOT is_copy",
-                        number)
-                .execute(session);
-    }
-
-    static void deleteFaultsForRetry(EpcisCaptureRepository rows) {
-        Sql.of(
-                        "DELETE FROM epcis_fault WHERE capture = ? AND (refuses AND code <> 'epcis.form' OR place IN (?))",
-                        rows.number(),
-                        rows.places("epcis_pending", "TRUE"))
-                .execute(rows.session());
+                                .read(errorsMax));
     }
 
     Optional<EpcisCaptureRepository> lockIfOpen(String capture) {
@@ -109,10 +106,6 @@ class CaptureJobRepository {
                 .insertedId(session);
     }
 
-    static void dropRepeated(EpcisCaptureRepository rows, ArrivedEvents arrived) {
-        rows.drop(Sql.of("place IN (?)", arrived.repeated));
-    }
-
     void insertSubmissions(List<Long> submissions, OpenCapture capture) {
         Sql.insert(
                 session,
@@ -125,7 +118,8 @@ class CaptureJobRepository {
 
     List<Sent> submissionsOf(OpenCapture capture) {
         return Sql.of(
-                        "SELECT o.id, s.sending, o.state = 'REFUSED' OR o.state = 'FINAL' AND o.height <= (SELECT height FROM rm_cursor) AS decided, IF(o.state = 'REFUSED', CONCAT_WS(', ', o.reason, o.detail), '') AS refusal FROM epcis_submission s JOIN outbox o ON o.id = s.outbox_id WHERE s.capture = ?",
+                        "SELECT o.id, s.sending, o.state = 'REFUSED' OR o.state = 'FINAL' AND o.height <= (?) AS decided, IF(o.state = 'REFUSED', CONCAT_WS(', ', o.reason, o.detail), '') AS refusal FROM epcis_submission s JOIN outbox o ON o.id = s.outbox_id WHERE s.capture = ?",
+                        EntryFeedQueries.height(),
                         capture.number)
                 .list(
                         session,

@@ -1,27 +1,33 @@
 package com.jitrace.app.exchange.epcis.capture;
 
+import com.jitrace.app.exchange.epcis.work.EpcisDueQueries;
+import com.jitrace.app.insight.numbers.FollowedTable;
 import com.jitrace.app.organisation.tenancy.Sql;
-import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import org.hibernate.Session;
+import java.util.List;
 
-/** What this package reads from the tables of others. */
-@Dependent
-class CaptureQueries {
-    static final Sql HEIGHT = Sql.of("SELECT height FROM rm_cursor");
-
-    private final Session session;
+/** Tells the background work when captures are due, and open pages when they have changed. */
+@ApplicationScoped
+class CaptureQueries implements EpcisDueQueries, FollowedTable {
+    private final NoteAuthors noteAuthors;
 
     @Inject
-    CaptureQueries(Session session) {
-        this.session = session;
+    CaptureQueries(NoteAuthors noteAuthors) {
+        this.noteAuthors = noteAuthors;
     }
 
-    long height() {
-        return HEIGHT.number(session);
+    @Override
+    public List<Sql> dueTimes() {
+        return List.of(
+                CaptureJobRepository.dueTime(),
+                OpenEventRepository.dueTime(),
+                EpcisAnchorRepository.dueTime(noteAuthors.areAllowed()));
     }
 
-    static void dropAllPending(EpcisCaptureRepository rows) {
-        rows.drop(Sql.of("TRUE"));
+    @Override
+    public Sql stamp() {
+        return Sql.of(
+                "CONCAT_WS('.', (SELECT MAX(finished_at) FROM epcis_capture WHERE state = 'ENDED'), (SELECT COUNT(*) FROM epcis_capture WHERE state IN ('NEW', 'PLANNED', 'STORED')))");
     }
 }

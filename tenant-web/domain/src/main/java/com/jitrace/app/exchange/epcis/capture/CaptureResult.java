@@ -28,16 +28,16 @@ final class CaptureResult {
         this.rows = rows;
         this.now = now;
         this.open = openEventRepository;
-        this.events = CaptureJobRepository.allPending(rows);
+        this.events = rows.pending();
         this.holds = new HashMap<>(rows.holds());
-        this.storedBefore = rows.places("epcis_pending", "stored_before");
-        this.moved = rows.places("epcis_step", "state = 'DONE'");
+        this.storedBefore = rows.placesStoredBefore();
+        this.moved = rows.placesWithDoneStep();
         holds.keySet().retainAll(events.keySet());
     }
 
     /** The chain forgets nothing, so a stopped capture still keeps the events whose steps are certified. */
     void rollBack() {
-        Set<Integer> unfinished = rows.places("epcis_step", "state <> 'DONE'");
+        Set<Integer> unfinished = rows.placesWithUnfinishedStep();
         for (int place : List.copyOf(events.keySet())) {
             if (moved.contains(place)) {
                 if (unfinished.contains(place)) {
@@ -83,9 +83,8 @@ final class CaptureResult {
                 .filter(one -> !storedBefore.contains(one.getKey()) && !isRefused(one.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
-        CaptureQueries.dropAllPending(rows);
-        rows.set(
-                "state = 'STORED', events_stored = events_stored + ?, events_noted = events_noted + ?",
+        rows.dropAllEvents();
+        rows.markStored(
                 fresh.size(),
                 events.keySet().stream()
                         .filter(place -> !moved.contains(place) && !holds.containsKey(place))

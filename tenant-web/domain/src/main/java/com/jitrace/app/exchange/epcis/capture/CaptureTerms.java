@@ -13,11 +13,11 @@ import java.util.List;
 class CaptureTerms {
     private static final Duration KEPT = Duration.ofDays(90);
 
-    private final CapturedEntryRepository.Factory capturedEntryRepositoryFactory;
+    private final CapturedEntryRepository capturedEntryRepository;
 
     @Inject
-    CaptureTerms(CapturedEntryRepository.Factory capturedEntryRepositoryFactory) {
-        this.capturedEntryRepositoryFactory = capturedEntryRepositoryFactory;
+    CaptureTerms(CapturedEntryRepository capturedEntryRepository) {
+        this.capturedEntryRepository = capturedEntryRepository;
     }
 
     @Produces
@@ -39,6 +39,6 @@ class CaptureTerms {
     /** Longer than the chain allows corrections, so that a late declaration is told why it fails. */
     @Produces
     Term movements() {
-        return capturedEntryRepositoryFactory.movementsKept(KEPT);
+        return capturedEntryRepository.movementsKept(KEPT);
     }
 }

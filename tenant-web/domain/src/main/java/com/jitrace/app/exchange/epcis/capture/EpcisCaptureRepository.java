@@ -26,9 +26,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** The rows of one capture, in the caller's session. */
-record EpcisCaptureRepository(
-        OpenEventRepository openEventRepository, LongRowRepository longRowRepository, Session session, long number) {
+/** The rows of one capture, in the open database. */
+record EpcisCaptureRepository(LongRowRepository longRowRepository, Session session, long number) {
     private static final int RANGE_PLACES_MIN = 32;
 
     Capture read(int errorsMax) {
@@ -68,7 +67,7 @@ record EpcisCaptureRepository(
 
     private List<EventFault> waits(int rowsMax) {
         return Sql.of(
-                        "SELECT place, code, CONCAT('The event waits. ', detail) FROM epcis_open WHERE capture = ? AND cause <> 'REFUSED' ORDER BY place LIMIT ?",
+                        "SELECT place, code, CONCAT('The event waits. ', detail) AS detail FROM epcis_open WHERE capture = ? AND cause <> 'REFUSED' ORDER BY place LIMIT ?",
                         number,
                         rowsMax)
                 .list(session, EpcisCaptureRepository::fault);
@@ -76,12 +75,10 @@ record EpcisCaptureRepository(
 
     private List<Capture.StoredReason> notes() {
         return Sql.of(
-                        "SELECT MIN(place), code, MIN(detail), COUNT(*) AS events FROM epcis_fault WHERE capture = ? AND code LIKE ? GROUP BY code ORDER BY 1",
+                        "SELECT MIN(place) AS place, code, MIN(detail) AS detail, COUNT(*) AS events FROM epcis_fault WHERE capture = ? AND code LIKE ? GROUP BY code ORDER BY 1",
                         number,
                         StoredOnly.PREFIX + "%")
-                .list(
-                        session,
-                        row -> new Capture.StoredReason(EpcisCaptureRepository.fault(row), row.getInt("events")));
+                .list(session, row -> new Capture.StoredReason(fault(row), row.getInt("events")));
     }
 
     /** Warnings and notes, by the place of their event. */
@@ -98,8 +95,23 @@ record EpcisCaptureRepository(
                 > 0;
     }
 
-    /** @param table of the running capture */
-    Set<Integer> places(String table, String condition) {
+    Set<Integer> placesStoredBefore() {
+        return places("epcis_pending", "stored_before");
+    }
+
+    Set<Integer> placesWithOpenStep() {
+        return places("epcis_step", "state = 'OPEN'");
+    }
+
+    Set<Integer> placesWithDoneStep() {
+        return places("epcis_step", "state = 'DONE'");
+    }
+
+    Set<Integer> placesWithUnfinishedStep() {
+        return places("epcis_step", "state <> 'DONE'");
+    }
+
+    private Set<Integer> places(String table, String condition) {
         return Set.copyOf(Sql.of("SELECT place FROM " + table + " WHERE capture = ? AND " + condition, number)
                 .list(session, row -> row.getInt("place")));
     }
@@ -121,7 +133,62 @@ record EpcisCaptureRepository(
         return !faults(true, 1).isEmpty();
     }
 
-    void set(String columns, Object... values) {
+    void setRevision(int revision) {
+        set("revision = ?", revision);
+    }
+
+    void countFailure() {
+        set("failures = failures + 1");
+    }
+
+    /** Also counts a failure. */
+    void awaitBatches(Collection<String> batches, long until) {
+        set("awaited_batches = ?, awaited_until = ?, failures = failures + 1", String.join("\n", batches), until);
+    }
+
+    void markPlanned(long repeatedEvents, long seenHeight) {
+        set("state = 'PLANNED', events_repeated = events_repeated + ?, seen_height = ?", repeatedEvents, seenHeight);
+    }
+
+    void countMoved(long events) {
+        set("events_moved = events_moved + ?", events);
+    }
+
+    void countNoted(long events) {
+        set("events_noted = events_noted + ?", events);
+    }
+
+    void markStored(long storedEvents, long notedEvents) {
+        set(
+                "state = 'STORED', events_stored = events_stored + ?, events_noted = events_noted + ?",
+                storedEvents,
+                notedEvents);
+    }
+
+    void markEnded(long now) {
+        set("state = 'ENDED', finished_at = ?", now);
+    }
+
+    /** Makes its open events pending again, to be run in this account's name. */
+    void reopen(String accountId) {
+        Sql.of(
+                        "INSERT INTO epcis_pending (capture, place, " + EpcisEventRepository.KEPT_COLUMNS
+                                + ") SELECT capture, place, " + EpcisEventRepository.KEPT_COLUMNS
+                                + " FROM epcis_open WHERE capture = ? AND NOT is_copy",
+                        number)
+                .execute(session);
+        Sql.of("DELETE FROM epcis_open WHERE capture = ? AND cause = 'REFUSED'", number)
+                .execute(session);
+        // a malformed event is not kept, so its error stays
+        Sql.of(
+                        "DELETE FROM epcis_fault WHERE capture = ? AND (refuses AND code <> 'epcis.form' OR place IN (?))",
+                        number,
+                        places("epcis_pending", "TRUE"))
+                .execute(session);
+        set("state = 'NEW', finished_at = 0, failures = 0, account_id = ?", accountId);
+    }
+
+    private void set(String columns, Object... values) {
         Sql.of("UPDATE epcis_capture SET ? WHERE number = ?", Sql.of(columns, values), number)
                 .execute(session);
     }
@@ -140,7 +207,11 @@ record EpcisCaptureRepository(
     }
 
     /** By their place in the document. */
-    Map<Integer, KeptEvent> pending(Sql condition) {
+    Map<Integer, KeptEvent> pending() {
+        return pending(Sql.of("TRUE"));
+    }
+
+    private Map<Integer, KeptEvent> pending(Sql condition) {
         Map<Integer, KeptEvent> all = new TreeMap<>();
         Sql.of(
                 "SELECT " + EpcisEventRepository.KEPT_COLUMNS + ", place FROM epcis_pending WHERE capture = ? AND ?",
@@ -187,7 +258,17 @@ record EpcisCaptureRepository(
                         .toList());
     }
 
-    List<EventStep> steps(Sql condition) {
+    /** @param sending the revision at which they were sent together */
+    List<EventStep> sentSteps(int sending) {
+        return steps(Sql.of("state = 'SENT' AND sending = ?", sending));
+    }
+
+    /** Those of the sent steps that have had all their tries. */
+    List<EventStep> exhaustedSteps(int sending, int triesMax) {
+        return steps(Sql.of("state = 'SENT' AND sending = ? AND tries >= ?", sending, triesMax));
+    }
+
+    private List<EventStep> steps(Sql condition) {
         return Sql.of("SELECT step FROM epcis_step WHERE capture = ? AND ? ORDER BY place", number, condition)
                 .list(session, row -> EventStep.read(row.getString("step")));
     }
@@ -199,8 +280,20 @@ record EpcisCaptureRepository(
                         .number(session)));
     }
 
+    void markStepsSent(List<EventStep> steps, int sending) {
+        setSteps(steps, "state = 'SENT', tries = tries + 1, sending = ?", sending);
+    }
+
+    void markStepsDone(List<EventStep> steps) {
+        setSteps(steps, "state = 'DONE'");
+    }
+
+    void reopenSteps(List<EventStep> steps) {
+        setSteps(steps, "state = 'OPEN'");
+    }
+
     /** @param steps of one act */
-    void setSteps(List<EventStep> steps, String columns, Object... values) {
+    private void setSteps(List<EventStep> steps, String columns, Object... values) {
         Sql.of(
                         "UPDATE epcis_step SET ? WHERE capture = ? AND act IN ('', ?) AND ?",
                         Sql.of(columns, values),
@@ -240,7 +333,7 @@ record EpcisCaptureRepository(
         if (found.isEmpty()) {
             return;
         }
-        Set<Integer> stored = places("epcis_pending", "stored_before");
+        Set<Integer> stored = placesStoredBefore();
         List<EventHold> holds = found.stream()
                 .map(one -> one.refuses() && stored.contains(one.place())
                         ? new EventHold(one.fault(), EventHold.Cause.PERSON)
@@ -267,7 +360,7 @@ record EpcisCaptureRepository(
 
     Map<Integer, EventHold> holds() {
         return Sql.of("SELECT " + OpenEventRepository.HOLD_COLUMNS + " FROM epcis_hold WHERE capture = ?", number)
-                .list(session, openEventRepository::hold)
+                .list(session, OpenEventRepository::hold)
                 .stream()
                 .collect(Collectors.toMap(EventHold::place, hold -> hold));
     }
@@ -291,7 +384,16 @@ record EpcisCaptureRepository(
                 " ON DUPLICATE KEY UPDATE place = place");
     }
 
-    void drop(Sql condition) {
+    /** With their steps and holds. */
+    void dropEvents(List<Integer> places) {
+        drop(Sql.of("place IN (?)", places));
+    }
+
+    void dropAllEvents() {
+        drop(Sql.of("TRUE"));
+    }
+
+    private void drop(Sql condition) {
         for (String table : List.of("epcis_pending", "epcis_step", "epcis_hold")) {
             Sql.of("DELETE FROM " + table + " WHERE capture = ? AND ?", number, condition)
                     .execute(session);
@@ -299,35 +401,30 @@ record EpcisCaptureRepository(
     }
 
     static EventFault fault(ResultSet row) throws SQLException {
-        return new EventFault(row.getInt(1), row.getString(2), row.getString(3));
+        return new EventFault(row.getInt("place"), row.getString("code"), row.getString("detail"));
     }
 
     /** Holds what each {@link EpcisCaptureRepository} needs, so that its callers do not. */
     @Dependent
     static class Factory {
-        private final OpenEventRepository openEventRepository;
+
         private final LongRowRepository longRowRepository;
         private final Session session;
 
         @Inject
-        Factory(OpenEventRepository openEventRepository, LongRowRepository longRowRepository, Session session) {
-            this.openEventRepository = openEventRepository;
+        Factory(LongRowRepository longRowRepository, Session session) {
+
             this.longRowRepository = longRowRepository;
             this.session = session;
         }
 
         EpcisCaptureRepository create(long number) {
-            return new EpcisCaptureRepository(openEventRepository, longRowRepository, session, number);
+            return new EpcisCaptureRepository(longRowRepository, session, number);
         }
 
         Optional<EpcisCaptureRepository> of(String id) {
             return Sql.of("SELECT number FROM epcis_capture WHERE id = ?", Sql.ascii(id))
-                    .list(
-                            session,
-                            row -> new EpcisCaptureRepository(
-                                    openEventRepository, longRowRepository, session, row.getLong("number")))
-                    .stream()
-                    .findFirst();
+                    .first(session, row -> create(row.getLong("number")));
         }
     }
 }

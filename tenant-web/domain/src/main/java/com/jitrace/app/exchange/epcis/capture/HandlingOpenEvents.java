@@ -9,8 +9,6 @@ import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.listing.SqlList;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.hibernate.Session;
 
 /** Shows the documents whose events wait or were refused, and lets a person run them again or dismiss them. */
 @ApplicationScoped
@@ -40,7 +37,6 @@ public class HandlingOpenEvents {
     private final UnitOfWork unitOfWork;
     private final WorkRunner runner;
     private final ChainAvailability chainAvailability;
-    private final Session session;
     private final CaptureJobRepository captureJobRepository;
     private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
     private final OpenEventRepository openEventRepository;
@@ -51,7 +47,6 @@ public class HandlingOpenEvents {
             UnitOfWork unitOfWork,
             WorkRunner runner,
             ChainAvailability chainAvailability,
-            Session session,
             CaptureJobRepository captureJobRepository,
             EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
             OpenEventRepository openEventRepository,
@@ -59,45 +54,39 @@ public class HandlingOpenEvents {
         this.unitOfWork = unitOfWork;
         this.runner = runner;
         this.chainAvailability = chainAvailability;
-        this.session = session;
         this.captureJobRepository = captureJobRepository;
         this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
         this.openEventRepository = openEventRepository;
         this.outsideCustomerRepository = outsideCustomerRepository;
     }
 
-    private Sql needsPerson() {
-        return Sql.of(
-                "(cause IN ('REFUSED', 'PERSON', 'UNLISTED') OR cause = 'EARLIER_EVENT' AND held_at < ?)",
-                unitOfWork.now() - EARLIER_EVENT_DUE.toMillis());
+    private long overdueBefore() {
+        return unitOfWork.now() - EARLIER_EVENT_DUE.toMillis();
     }
 
     /** The number of documents that need a person. */
     public long countTasks() {
         return unitOfWork.readDatabaseOf(
                 unitOfWork.user().organisation(),
-                () -> Sql.of("SELECT COUNT(DISTINCT capture) FROM epcis_open WHERE NOT is_copy AND ?", needsPerson())
-                        .number(session));
+                () -> openEventRepository.countCapturesNeedingPerson(overdueBefore()));
     }
 
     /** Those that need a person first, then the newest. */
     public ListRows<OpenDocument> page(ListQuery query) {
-        SqlList list = new SqlList(
-                        "capture",
-                        Sql.of(
-                                "(SELECT capture, SUM(cause = 'REFUSED') AS refused, MAX(?) AS urgent FROM epcis_open WHERE NOT is_copy GROUP BY capture) documents",
-                                needsPerson()),
-                        "urgent DESC, capture DESC")
-                .sortable("document", "capture")
-                .sortable("state", "urgent");
         return unitOfWork
-                .inTransaction(() -> list.read(
-                        session,
-                        query,
-                        rest -> Sql.of("SELECT * FROM ?", rest).list(session, OpenEventRepository.ListedCapture.class)))
-                .load(some -> unitOfWork.inTransaction(() -> some.stream()
-                        .map(one -> openEventRepository.openDocument(one))
-                        .toList()));
+                .inTransaction(() -> openEventRepository.listCaptures(query, overdueBefore()))
+                .load(some -> unitOfWork.inTransaction(
+                        () -> some.stream().map(this::document).toList()));
+    }
+
+    private OpenDocument document(OpenEventRepository.ListedCapture listed) {
+        EpcisCaptureRepository rows = epcisCaptureRepositoryFactory.create(listed.capture());
+        return new OpenDocument(
+                rows.read(1),
+                listed.refused(),
+                listed.urgent(),
+                openEventRepository.reasons(listed.capture()),
+                unlisted(rows));
     }
 
     /** The GLNs that {@link #runAsSales} would take. */
@@ -106,7 +95,7 @@ public class HandlingOpenEvents {
                 epcisCaptureRepositoryFactory.of(capture).map(this::unlisted).orElse(List.of()));
     }
 
-    List<String> unlisted(EpcisCaptureRepository rows) {
+    private List<String> unlisted(EpcisCaptureRepository rows) {
         return openEventRepository.unlistedSubjects(rows.number());
     }
 
@@ -116,7 +105,7 @@ public class HandlingOpenEvents {
         return ifOpen(capture, this::reopen);
     }
 
-    /** The same after its unlisted customers have become {@link OutsideCustomerRepository}. */
+    /** The same after its unlisted customers have become outside customers. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public boolean runAsSales(String capture) {
         chainAvailability.mustBeOpen();
@@ -127,22 +116,16 @@ public class HandlingOpenEvents {
     }
 
     private void reopen(EpcisCaptureRepository rows) {
-        captureJobRepository.makePendingAgain(rows.number());
-        openEventRepository.deleteRefused(rows.number());
-        // a malformed event is not kept, so its error stays
-        CaptureJobRepository.deleteFaultsForRetry(rows);
-        rows.set(
-                "state = 'NEW', finished_at = 0, failures = 0, account_id = ?",
-                unitOfWork.user().accountId());
+        rows.reopen(unitOfWork.user().accountId());
         runner.wakeAfterCommit(WorkKind.EPCIS);
     }
 
     /** Its waiting events stay stored and move nothing; refused ones are forgotten. */
     public boolean dismiss(String capture) {
         return ifOpen(capture, rows -> {
-            openEventRepository.delete(OpenEventRepository.refusedOf(openEventRepository, rows.number()));
+            openEventRepository.delete(openEventRepository.refusedOf(rows.number()));
             openEventRepository.close(
-                    OpenEventRepository.waitingOf(openEventRepository, rows.number()),
+                    openEventRepository.waitingOf(rows.number()),
                     false,
                     row -> List.of(StoredOnly.DISMISSED.of(0)),
                     unitOfWork.now());

@@ -1,14 +1,11 @@
 package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** A capture that is being worked on, at the revision that this thread knows. */
 final class OpenCapture {
-    static final String IS_OPEN = "state IN ('NEW', 'PLANNED')";
     /** The chore tries a capture every 15 seconds; one that keeps failing must not hold up the later ones for ever. */
     private static final int FAILURES_MAX = 20;
 
@@ -34,21 +31,20 @@ final class OpenCapture {
     OpenCapture(
             CaptureJobRepository captureJobRepository,
             EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
-            ResultSet row)
-            throws SQLException {
+            CaptureJobRepository.OpenRow row) {
         this.captureJobRepository = captureJobRepository;
         this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
-        number = row.getLong(1);
-        id = row.getString(2);
-        account = row.getString(3);
-        allOrNothing = row.getBoolean(4);
-        planned = row.getBoolean(5);
-        givenUp = row.getInt(6) >= FAILURES_MAX;
-        revision = row.getInt(7);
-        automatic = row.getBoolean(8);
-        seenHeight = row.getLong(9);
-        awaitedBatches = row.getString(10).lines().toList();
-        awaitedUntil = row.getLong(11);
+        number = row.number();
+        id = row.id();
+        account = row.accountId();
+        allOrNothing = row.onError() == Capture.OnError.ROLLBACK;
+        planned = row.planned();
+        givenUp = row.failures() >= FAILURES_MAX;
+        revision = row.revision();
+        automatic = row.automatic();
+        seenHeight = row.seenHeight();
+        awaitedBatches = row.awaitedBatches().lines().toList();
+        awaitedUntil = row.awaitedUntil();
     }
 
     EpcisCaptureRepository rows() {
@@ -64,7 +60,7 @@ final class OpenCapture {
         if (captureJobRepository.lockRevision(number) != revision) {
             throw new Overtaken();
         }
-        rows().set("revision = ?", revision + 1);
+        rows().setRevision(revision + 1);
         return rows();
     }
 

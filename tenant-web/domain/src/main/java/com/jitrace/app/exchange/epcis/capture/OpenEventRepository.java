@@ -6,7 +6,12 @@ import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.exchange.epcis.step.EventHold;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.store.LongRowRepository;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.CursorRepository;
+import com.jitrace.app.sync.readmodel.EntryFeedQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -17,20 +22,21 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** The events that wait or were refused, after their captures have ended; in the caller's session. */
+/** The events that wait or were refused, after their captures have ended; in the open database. */
 @Dependent
 class OpenEventRepository {
     private static final int REASONS_MAX = 5;
 
     private static final int EVENTS_MAX = 2_000;
 
-    static final Sql DUE_AT = Sql.of("IF(seen_height < (?), soon_at, late_at)", CaptureQueries.HEIGHT);
+    private static final Sql DUE_AT = Sql.of("IF(seen_height < (?), soon_at, late_at)", EntryFeedQueries.height());
 
     record ListedCapture(long capture, int refused, boolean urgent) {}
 
@@ -44,16 +50,22 @@ class OpenEventRepository {
 
     private final Session session;
 
-    private final HandlingOpenEvents handlingOpenEvents;
     private final LongRowRepository longRowRepository;
+    private final EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory;
+    private final CursorRepository cursorRepository;
 
     @Inject
-    OpenEventRepository(Session session, HandlingOpenEvents handlingOpenEvents, LongRowRepository longRowRepository) {
+    OpenEventRepository(
+            Session session,
+            LongRowRepository longRowRepository,
+            EpcisCaptureRepository.Factory epcisCaptureRepositoryFactory,
+            CursorRepository cursorRepository) {
 
         this.session = session;
 
-        this.handlingOpenEvents = handlingOpenEvents;
         this.longRowRepository = longRowRepository;
+        this.epcisCaptureRepositoryFactory = epcisCaptureRepositoryFactory;
+        this.cursorRepository = cursorRepository;
     }
 
     static List<Object> values(long capture, EventHold hold) {
@@ -67,15 +79,15 @@ class OpenEventRepository {
                 String.join("\n", hold.rest()));
     }
 
-    EventHold hold(ResultSet row) throws SQLException {
+    static EventHold hold(ResultSet row) throws SQLException {
         return new EventHold(
                 EpcisCaptureRepository.fault(row),
-                EventHold.Cause.valueOf(row.getString(4)),
-                row.getString(5),
-                row.getString(6).lines().toList());
+                EventHold.Cause.valueOf(row.getString("cause")),
+                row.getString("subject"),
+                row.getString("rest").lines().toList());
     }
 
-    List<OpenEvent> where(Sql rest) {
+    private List<OpenEvent> where(Sql rest) {
         return Sql.of("SELECT " + HOLD_COLUMNS + ", capture, event_key FROM epcis_open WHERE ?", rest)
                 .list(session, row -> new OpenEvent(row.getLong("capture"), row.getString("event_key"), hold(row)));
     }
@@ -170,10 +182,14 @@ class OpenEventRepository {
     /** Ends the wait, and tells the rows' captures. An event that had moved a part of its goods is counted already. */
     void close(List<OpenEvent> rows, boolean moved, Function<OpenEvent, List<EventFault>> remarks, long now) {
         byCapture(rows).forEach((number, some) -> {
-            EpcisCaptureRepository capture = new EpcisCaptureRepository(this, longRowRepository, session, number);
-            capture.set(
-                    moved ? "events_moved = events_moved + ?" : "events_noted = events_noted + ?",
-                    some.stream().filter(row -> row.hold().rest().isEmpty()).count());
+            EpcisCaptureRepository capture = epcisCaptureRepositoryFactory.create(number);
+            long whole =
+                    some.stream().filter(row -> row.hold().rest().isEmpty()).count();
+            if (moved) {
+                capture.countMoved(whole);
+            } else {
+                capture.countNoted(whole);
+            }
             capture.warn(
                     some.stream()
                             .flatMap(row -> remarks.apply(row).stream()
@@ -188,20 +204,37 @@ class OpenEventRepository {
         return rows.stream().collect(Collectors.groupingBy(OpenEvent::capture));
     }
 
-    HandlingOpenEvents.OpenDocument openDocument(ListedCapture open) {
-        EpcisCaptureRepository rows = new EpcisCaptureRepository(this, longRowRepository, session, open.capture());
-        return new HandlingOpenEvents.OpenDocument(
-                rows.read(1),
-                open.refused(),
-                open.urgent(),
-                this.where(Sql.of(
-                                "capture = ? AND code <> '' ORDER BY retried, place LIMIT ?",
-                                rows.number(),
-                                REASONS_MAX))
-                        .stream()
-                        .map(OpenEventRepository.OpenEvent::hold)
-                        .toList(),
-                handlingOpenEvents.unlisted(rows));
+    /** The first few reasons why a capture's events are open; those that need a person come first. */
+    List<EventHold> reasons(long capture) {
+        return where(Sql.of("capture = ? AND code <> '' ORDER BY retried, place LIMIT ?", capture, REASONS_MAX))
+                .stream()
+                .map(OpenEvent::hold)
+                .toList();
+    }
+
+    /** @param overdueBefore an event that has waited for an earlier one since before this time needs a person too */
+    long countCapturesNeedingPerson(long overdueBefore) {
+        return Sql.of(
+                        "SELECT COUNT(DISTINCT capture) FROM epcis_open WHERE NOT is_copy AND ?",
+                        needsPerson(overdueBefore))
+                .number(session);
+    }
+
+    /** Those that need a person first, then the newest. */
+    ListRows<ListedCapture> listCaptures(ListQuery query, long overdueBefore) {
+        Sql documents = Sql.of(
+                "(SELECT capture, SUM(cause = 'REFUSED') AS refused, MAX(?) AS urgent FROM epcis_open WHERE NOT is_copy GROUP BY capture) documents",
+                needsPerson(overdueBefore));
+        return new SqlList("capture", documents, "urgent DESC, capture DESC")
+                .sortable("document", "capture")
+                .sortable("state", "urgent")
+                .read(session, query, rest -> Sql.of("SELECT * FROM ?", rest).list(session, ListedCapture.class));
+    }
+
+    private static Sql needsPerson(long overdueBefore) {
+        return Sql.of(
+                "(cause IN ('REFUSED', 'PERSON', 'UNLISTED') OR cause = 'EARLIER_EVENT' AND held_at < ?)",
+                overdueBefore);
     }
 
     /** The keys of those that are due, and then of others on which they may depend. */
@@ -230,27 +263,54 @@ class OpenEventRepository {
                 .texts(session);
     }
 
-    void deleteRefused(long number) {
-        Sql.of("DELETE FROM epcis_open WHERE capture = ? AND cause = 'REFUSED'", number)
-                .execute(session);
+    List<OpenEvent> refusedOf(long number) {
+        return where(Sql.of("capture = ? AND cause = 'REFUSED'", number));
     }
 
-    static List<OpenEvent> refusedOf(OpenEventRepository open, long number) {
-        return open.where(Sql.of("capture = ? AND cause = 'REFUSED'", number));
-    }
-
-    static List<OpenEvent> waitingOf(OpenEventRepository open, long number) {
-        return open.where(Sql.of(
+    List<OpenEvent> waitingOf(long number) {
+        return where(Sql.of(
                 "cause <> 'REFUSED' AND event_key IN (SELECT event_key FROM epcis_open WHERE capture = ?)", number));
     }
 
-    List<String> retriedSenders(long now) {
-        Sql sender = Sql.of(
-                "SELECT account_id FROM epcis_open WHERE retried = TRUE AND ? <= ? AND NOT EXISTS (SELECT 1 FROM epcis_capture WHERE "
-                        + OpenCapture.IS_OPEN + ") LIMIT 1",
-                DUE_AT,
-                now);
-        return sender.texts(session);
+    /** The sender of an event that is due; empty while a capture is open. */
+    Optional<String> senderToRetry(long now) {
+        return Sql.of(
+                        "SELECT account_id FROM epcis_open WHERE retried = TRUE AND ? <= ? AND NOT EXISTS (SELECT 1 FROM epcis_capture WHERE ?) LIMIT 1",
+                        DUE_AT,
+                        now,
+                        CaptureJobRepository.IS_OPEN)
+                .first(session, row -> row.getString("account_id"));
+    }
+
+    static Sql dueTime() {
+        return Sql.of("SELECT MIN(?) FROM epcis_open WHERE retried = TRUE", DUE_AT);
+    }
+
+    /** Those with these keys that are still retried, in the order of their documents. */
+    List<KeptEvent> retriedEvents(List<String> keys) {
+        return Sql.of(
+                        "SELECT " + EpcisEventRepository.KEPT_COLUMNS
+                                + " FROM epcis_open WHERE retried = TRUE AND event_key IN (?) ORDER BY capture, place",
+                        keys)
+                .list(session, EpcisEventRepository::kept);
+    }
+
+    /** Counts a try, and sets the next: soon if the read model changes, and else late. */
+    void countTry(List<String> keys, long now) {
+        Sql.of(
+                        """
+                UPDATE epcis_open SET tries = tries + 1, seen_height = ?, late_at = ? + IF(cause = 'UNKNOWN_GOODS', ?, ?),
+                  soon_at = LEAST(late_at, ? + ? * IF(cause = 'UNKNOWN_GOODS', tries * tries - 1, tries - ?))
+                WHERE retried = TRUE AND event_key IN (?)""",
+                        cursorRepository.height(),
+                        now,
+                        RetryingEvents.UNKNOWN_GOODS_PAUSE_MAX.toMillis(),
+                        RetryingEvents.PAUSE_MAX.toMillis(),
+                        now,
+                        RetryingEvents.PAUSE_STEP.toMillis(),
+                        RetryingEvents.TRIES_WITHOUT_PAUSE,
+                        keys)
+                .execute(session);
     }
 
     void stopRetrying(long now, Duration retriedFor) {

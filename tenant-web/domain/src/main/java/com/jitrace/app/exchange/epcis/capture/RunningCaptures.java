@@ -9,8 +9,8 @@ import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.limit.ReadingMemory;
 import com.jitrace.app.limit.Slots;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.CursorRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -30,10 +30,10 @@ class RunningCaptures implements EpcisTask {
     private final CaptureEndings endings;
     private final PartnerStorage storage;
     private final CaptureJobRepository captureJobRepository;
-    private final CaptureQueries captureQueries;
     private final EpcisAnchorRepository epcisAnchorRepository;
     private final OpenEventRepository openEventRepository;
     private final EpcisEventRepository epcisEventRepository;
+    private final CursorRepository cursorRepository;
 
     @Inject
     RunningCaptures(
@@ -44,10 +44,10 @@ class RunningCaptures implements EpcisTask {
             CaptureEndings endings,
             PartnerStorage storage,
             CaptureJobRepository captureJobRepository,
-            CaptureQueries captureQueries,
             EpcisAnchorRepository epcisAnchorRepository,
             OpenEventRepository openEventRepository,
-            EpcisEventRepository epcisEventRepository) {
+            EpcisEventRepository epcisEventRepository,
+            CursorRepository cursorRepository) {
         this.unitOfWork = unitOfWork;
         this.senders = senders;
         this.planning = planning;
@@ -55,15 +55,10 @@ class RunningCaptures implements EpcisTask {
         this.endings = endings;
         this.storage = storage;
         this.captureJobRepository = captureJobRepository;
-        this.captureQueries = captureQueries;
         this.epcisAnchorRepository = epcisAnchorRepository;
         this.openEventRepository = openEventRepository;
         this.epcisEventRepository = epcisEventRepository;
-    }
-
-    @Override
-    public Sql dueAt() {
-        return Sql.of("SELECT 0 FROM epcis_capture WHERE " + OpenCapture.IS_OPEN + " LIMIT 1");
+        this.cursorRepository = cursorRepository;
     }
 
     @Override
@@ -80,7 +75,7 @@ class RunningCaptures implements EpcisTask {
             return Progress.IDLE;
         } catch (RuntimeException e) {
             unitOfWork.inTransaction(() -> {
-                capture.rows().set("failures = failures + 1");
+                capture.rows().countFailure();
                 return true;
             });
             throw e;
@@ -131,27 +126,21 @@ class RunningCaptures implements EpcisTask {
     }
 
     private void plan(OpenCapture capture) {
-        ArrivedEvents arrived = unitOfWork.inTransaction(
-                () -> new ArrivedEvents(captureQueries, openEventRepository, epcisEventRepository, capture.rows()));
+        ArrivedEvents arrived = unitOfWork.inTransaction(() -> new ArrivedEvents(
+                cursorRepository.height(), openEventRepository, epcisEventRepository, capture.rows()));
         StepPlan plan = planning.plan(arrived.toRun, arrived.backlog, capture.allOrNothing);
         long now = unitOfWork.now();
         capture.change(unitOfWork, rows -> {
             if (plan.adoptedBatches().isEmpty()) {
                 rows.addSteps(plan.steps());
-                CaptureJobRepository.dropRepeated(rows, arrived);
+                rows.dropEvents(arrived.repeated);
                 rows.markStoredBefore(arrived.waiting);
                 rows.refuse(arrived.errors, now);
                 rows.hold(plan.holds(), now);
-                rows.set(
-                        "state = 'PLANNED', events_repeated = events_repeated + ?, seen_height = ?",
-                        arrived.duplicates(),
-                        arrived.height);
+                rows.markPlanned(arrived.duplicates(), arrived.height);
             } else {
                 // counted like a failure, because a chain that refuses each issue would keep the capture adopting
-                rows.set(
-                        "awaited_batches = ?, awaited_until = ?, failures = failures + 1",
-                        String.join("\n", plan.adoptedBatches()),
-                        now + ISSUE_WAIT_MAX.toMillis());
+                rows.awaitBatches(plan.adoptedBatches(), now + ISSUE_WAIT_MAX.toMillis());
             }
             if (!capture.allOrNothing || !rows.hasErrors()) {
                 rows.warn(plan.warnings(), now);

@@ -7,9 +7,7 @@ import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.LateCommit;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.outbox.Outbox;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -28,24 +26,21 @@ class SendingWaves {
     private final UnitOfWork unitOfWork;
     private final Databases databases;
     private final RecordingSteps recording;
-    private final Outbox outbox;
     private final CaptureJobRepository captureJobRepository;
-    private final CapturedEntryRepository.Factory capturedEntryRepositoryFactory;
+    private final CapturedEntryRepository capturedEntryRepository;
 
     @Inject
     SendingWaves(
             UnitOfWork unitOfWork,
             Databases databases,
             RecordingSteps recording,
-            Outbox outbox,
             CaptureJobRepository captureJobRepository,
-            CapturedEntryRepository.Factory capturedEntryRepositoryFactory) {
+            CapturedEntryRepository capturedEntryRepository) {
         this.unitOfWork = unitOfWork;
         this.databases = databases;
         this.recording = recording;
-        this.outbox = outbox;
         this.captureJobRepository = captureJobRepository;
-        this.capturedEntryRepositoryFactory = capturedEntryRepositoryFactory;
+        this.capturedEntryRepository = capturedEntryRepository;
     }
 
     /** False when no step is left. */
@@ -73,7 +68,7 @@ class SendingWaves {
                 rows.hold(attempt.holds(), unitOfWork.now());
                 rows.warn(attempt.warnings(), unitOfWork.now());
                 if (attempt.holds().isEmpty()) {
-                    rows.setSteps(group, "state = 'SENT', tries = tries + 1, sending = ?", capture.revision());
+                    rows.markStepsSent(group, capture.revision());
                     captureJobRepository.insertSubmissions(attempt.submissions(), capture);
                 }
             });
@@ -97,13 +92,11 @@ class SendingWaves {
     }
 
     private void settleGroup(OpenCapture capture, List<CaptureJobRepository.Sent> together) {
-        Sql isSent =
-                Sql.of("state = 'SENT' AND sending = ?", together.getFirst().sending());
+        int sending = together.getFirst().sending();
         List<Long> submissions =
                 together.stream().map(CaptureJobRepository.Sent::submission).toList();
-        List<EventStep> steps = unitOfWork.inTransaction(() -> capture.rows().steps(isSent));
-        Map<String, Long> entries = unitOfWork.inTransaction(
-                () -> capturedEntryRepositoryFactory.create(outbox).of(submissions));
+        List<EventStep> steps = unitOfWork.inTransaction(() -> capture.rows().sentSteps(sending));
+        Map<String, Long> entries = unitOfWork.inTransaction(() -> capturedEntryRepository.of(submissions));
         String refusal = together.stream()
                 .map(CaptureJobRepository.Sent::refusal)
                 .filter(why -> !why.isEmpty())
@@ -113,23 +106,21 @@ class SendingWaves {
         capture.change(unitOfWork, rows -> {
             List<String> keys = rows.keys(done);
             boolean sole = steps.size() == 1 && keys.size() == 1 && submissions.size() == 1;
-            CapturedEntryRepository captured = capturedEntryRepositoryFactory.create(outbox);
-            captured.settle(submissions, entries, sole ? keys.getFirst() : "");
-            captured.share(sole ? List.of() : keys, submissions, unitOfWork.now());
-            rows.setSteps(done, "state = 'DONE'");
-            Set<Integer> unfinished = rows.places("epcis_step", "state = 'OPEN'");
-            rows.set(
-                    "events_moved = events_moved + ?",
-                    done.stream()
-                            .filter(step -> !unfinished.contains(step.place()))
-                            .count());
+
+            capturedEntryRepository.settle(submissions, entries, sole ? keys.getFirst() : "");
+            capturedEntryRepository.share(sole ? List.of() : keys, submissions, unitOfWork.now());
+            rows.markStepsDone(done);
+            Set<Integer> unfinished = rows.placesWithOpenStep();
+            rows.countMoved(done.stream()
+                    .filter(step -> !unfinished.contains(step.place()))
+                    .count());
             if (!refusal.isEmpty()) {
-                retry(rows, isSent, done, refusal);
+                retry(rows, sending, done, refusal);
             }
         });
     }
 
-    private void retry(EpcisCaptureRepository rows, Sql isSent, List<EventStep> done, String refusal) {
+    private void retry(EpcisCaptureRepository rows, int sending, List<EventStep> done, String refusal) {
         rows.warn(
                 done.stream()
                         .filter(step -> step.codes().size() + step.units().size() > 1)
@@ -141,11 +132,11 @@ class SendingWaves {
                         .toList(),
                 unitOfWork.now());
         rows.refuse(
-                rows.steps(Sql.of("? AND tries >= ?", isSent, TRIES_MAX)).stream()
+                rows.exhaustedSteps(sending, TRIES_MAX).stream()
                         .map(step -> new EventFault(
                                 step.place(), "epcis.chain-refused", "The chain refused the step: " + refusal))
                         .toList(),
                 unitOfWork.now());
-        rows.setSteps(rows.steps(isSent), "state = 'OPEN'");
+        rows.reopenSteps(rows.sentSteps(sending));
     }
 }

@@ -1,14 +1,18 @@
 package com.jitrace.app.exchange.epcis.history;
 
+import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Finds the GS1 numbers by which events name products, lots, units and places. */
 @Dependent
 class EpcisHistoryQueries {
+
+    record LotName(String gtin, String label) {}
 
     private final Session session;
 
@@ -17,12 +21,29 @@ class EpcisHistoryQueries {
         this.session = session;
     }
 
-    List<Long> leavesAfter(long after) {
-        return RecordedEntryQueries.after(after, FollowingRecords.ENTRIES_AT_ONCE_MAX)
-                .list(session, row -> row.getLong(1));
+    Optional<String> gtinOf(String productId) {
+        return Sql.of("SELECT gtin FROM product WHERE id = ?", productId).first(session, row -> row.getString("gtin"));
     }
 
-    void setLastLeaf(long last) {
-        Sql.of("UPDATE epcis_counter SET last_leaf = ?", last).execute(session);
+    Optional<ProductionLot> findLot(String id) {
+        return Optional.ofNullable(session.find(ProductionLot.class, id));
+    }
+
+    Optional<LotName> lotName(String lotId) {
+        return Sql.of(
+                        "SELECT p.gtin, l.label FROM production_lot l JOIN product p ON p.id = l.product_id WHERE l.id = ?",
+                        lotId)
+                .first(session, LotName.class);
+    }
+
+    Optional<String> unitNumber(String unitId) {
+        return Sql.of("SELECT sscc FROM unit_label WHERE unit_id = ?", unitId)
+                .first(session, row -> row.getString("sscc"));
+    }
+
+    /** Of a partner's open sites, or of the organisation's own for ""; a site without one gives "". */
+    List<String> firstTwoGlns(String party) {
+        return Sql.of("SELECT gln FROM site WHERE party = ? AND closed = 0 AND copied = 0 LIMIT 2", party)
+                .texts(session);
     }
 }

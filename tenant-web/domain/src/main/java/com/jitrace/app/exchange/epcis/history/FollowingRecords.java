@@ -14,9 +14,8 @@ import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.EntryFeedQueries;
 import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -34,10 +33,6 @@ import java.util.stream.IntStream;
 /** Makes events of an organisation's records when somebody asks for events, so that those who never do pay nothing. */
 @ApplicationScoped
 public class FollowingRecords implements EpcisTask {
-    /** An SQL condition: the read model has records that are no events yet. */
-    public static final String IS_BEHIND =
-            "(SELECT last_leaf FROM epcis_counter) < GREATEST((SELECT COALESCE(MAX(leaf_index), 0) FROM rm_event), (SELECT COALESCE(MAX(leaf_index), 0) FROM rm_stock_event), (SELECT COALESCE(MAX(GREATEST(leaf_index, lifted_leaf)), 0) FROM rm_recall))";
-
     static final int ENTRIES_AT_ONCE_MAX = 200;
     private static final int ITEMS_AT_ONCE_MAX = 20_000;
     private static final int PORTIONS_PER_REQUEST_MAX = 10;
@@ -51,39 +46,36 @@ public class FollowingRecords implements EpcisTask {
     private final UnitOfWork unitOfWork;
     private final Organisations organisations;
     private final CodeLookup codeLookup;
-    private final Outbox outbox;
     private final WorkRunner runner;
     private final RevealingCodes revealing;
-    private final EpcisHistoryQueries epcisHistoryQueries;
-    private final RecordedEntryQueries.Factory recordedEntryQueriesFactory;
-    private final CapturedEntryRepository.Factory capturedEntryRepositoryFactory;
+    private final CapturedEntryRepository capturedEntryRepository;
     private final EpcisEventRepository epcisEventRepository;
     private final ItemHistoryQueries itemHistoryQueries;
+    private final EntryFeedQueries entryFeedQueries;
+    private final RecordedEntryReader recordedEntryReader;
 
     @Inject
     FollowingRecords(
             UnitOfWork unitOfWork,
             Organisations organisations,
             CodeLookup codeLookup,
-            Outbox outbox,
             WorkRunner runner,
             RevealingCodes revealing,
-            EpcisHistoryQueries epcisHistoryQueries,
-            RecordedEntryQueries.Factory recordedEntryQueriesFactory,
-            CapturedEntryRepository.Factory capturedEntryRepositoryFactory,
+            CapturedEntryRepository capturedEntryRepository,
             EpcisEventRepository epcisEventRepository,
-            ItemHistoryQueries itemHistoryQueries) {
+            ItemHistoryQueries itemHistoryQueries,
+            EntryFeedQueries entryFeedQueries,
+            RecordedEntryReader recordedEntryReader) {
         this.revealing = revealing;
         this.unitOfWork = unitOfWork;
         this.organisations = organisations;
         this.codeLookup = codeLookup;
-        this.outbox = outbox;
         this.runner = runner;
-        this.epcisHistoryQueries = epcisHistoryQueries;
-        this.recordedEntryQueriesFactory = recordedEntryQueriesFactory;
-        this.capturedEntryRepositoryFactory = capturedEntryRepositoryFactory;
+        this.capturedEntryRepository = capturedEntryRepository;
         this.epcisEventRepository = epcisEventRepository;
         this.itemHistoryQueries = itemHistoryQueries;
+        this.entryFeedQueries = entryFeedQueries;
+        this.recordedEntryReader = recordedEntryReader;
     }
 
     /** True when each record is an event; otherwise the rest is done in the background. */
@@ -99,11 +91,6 @@ public class FollowingRecords implements EpcisTask {
     }
 
     @Override
-    public Sql dueAt() {
-        return Sql.of("NULL");
-    }
-
-    @Override
     public Progress advance(OrganisationId organisation) {
         if (!behind.remove(organisation)) {
             return Progress.IDLE;
@@ -116,8 +103,9 @@ public class FollowingRecords implements EpcisTask {
 
     /** Does one portion; true if it was the last. */
     private boolean follow(OrganisationId organisation) {
-        long after = unitOfWork.readDatabaseOf(organisation, () -> epcisEventRepository.lastLeaf());
-        List<Long> leaves = unitOfWork.readDatabaseOf(organisation, () -> epcisHistoryQueries.leavesAfter(after));
+        long after = unitOfWork.readDatabaseOf(organisation, epcisEventRepository::lastLeaf);
+        List<Long> leaves =
+                unitOfWork.readDatabaseOf(organisation, () -> entryFeedQueries.leavesAfter(after, ENTRIES_AT_ONCE_MAX));
         if (leaves.isEmpty()) {
             return true;
         }
@@ -133,7 +121,7 @@ public class FollowingRecords implements EpcisTask {
             if (stored != after) {
                 return stored;
             }
-            epcisHistoryQueries.setLastLeaf(portion.last());
+            epcisEventRepository.setLastLeaf(portion.last());
             epcisEventRepository.append(events, unitOfWork.now());
             return portion.last();
         });
@@ -168,18 +156,14 @@ public class FollowingRecords implements EpcisTask {
 
     /** It asks for the entries again, because the read model may have been emptied for a rebuild since. */
     private Portion read(Set<String> own, long after) {
-        List<Long> leaves = epcisHistoryQueries.leavesAfter(after);
-        RecordedEntryQueries reader = recordedEntryQueriesFactory.create(
-                own,
-                capturedEntryRepositoryFactory
-                        .create(outbox)
-                        .between(after + 1, leaves.isEmpty() ? after : leaves.getLast()));
+        List<Long> leaves = entryFeedQueries.leavesAfter(after, ENTRIES_AT_ONCE_MAX);
+        Set<String> captured = capturedEntryRepository.between(after + 1, leaves.isEmpty() ? after : leaves.getLast());
         List<RecordedEntry> entries = new ArrayList<>();
         long last = after;
         int items = 0;
         for (int at = 0; at < leaves.size() && items < ITEMS_AT_ONCE_MAX; at++) {
             last = leaves.get(at);
-            for (RecordedEntry entry : reader.read(last)) {
+            for (RecordedEntry entry : recordedEntryReader.read(last, own, captured)) {
                 entries.add(entry);
                 items += entry.listedItems() + entry.items.size();
             }

@@ -41,12 +41,17 @@ final class EpcisEventQueries {
         this.session = session;
 
         this.query = query;
-        conditions = new ArrayList<>(query.conditions);
+        conditions = new ArrayList<>();
+        query.happenedFrom.ifPresent(at -> conditions.add(Sql.of("e.event_time >= ?", at)));
+        query.happenedBefore.ifPresent(at -> conditions.add(Sql.of("e.event_time < ?", at)));
+        if (query.byEventId) {
+            conditions.add(Sql.of("e.event_key IN (?)", query.eventKeys));
+        }
         Optional<EventQuery.Narrowing> rare = query.narrowings.stream()
                 .filter(one -> !query.byEventId
                         && Sql.of(
                                                 "SELECT COUNT(*) FROM (SELECT 1 FROM epcis_term WHERE ? LIMIT ?) found",
-                                                one.condition(),
+                                                hasTerm(one),
                                                 RARE_EVENTS_MAX)
                                         .number(session)
                                 < RARE_EVENTS_MAX)
@@ -57,10 +62,10 @@ final class EpcisEventQueries {
         id = ordered.isPresent() ? "t.event" : "e.id";
         source = rare.map(one -> Sql.of(
                         "(SELECT DISTINCT event FROM epcis_term WHERE ?) t STRAIGHT_JOIN epcis_event e ON e.id = t.event",
-                        one.condition()))
+                        hasTerm(one)))
                 .or(() -> ordered.map(one -> Sql.of(
                         "epcis_term t FORCE INDEX (PRIMARY) STRAIGHT_JOIN epcis_event e ON e.id = t.event AND ?",
-                        one.condition())))
+                        hasTerm(one))))
                 .orElseGet(() -> Sql.of("epcis_event e FORCE INDEX (" + index(query) + ")"));
         // a column and no condition, so that a statement reads no more rows than its limit
         hasTerms = Sql.joined(
@@ -72,11 +77,19 @@ final class EpcisEventQueries {
                                         .filter(one -> !Optional.of(one).equals(rare.or(() -> ordered)))
                                         .map(one -> Sql.of(
                                                 "(SELECT 1 FROM epcis_term o WHERE o.event = e.id AND ? LIMIT 1)",
-                                                one.condition())))
+                                                hasTerm(one))))
                         .toList());
 
         query.recordedFrom.ifPresent(at -> conditions.add(Sql.of(id + " > ?", epcisEventRepository.lastBefore(at))));
         query.recordedBefore.ifPresent(at -> conditions.add(Sql.of(id + " <= ?", epcisEventRepository.lastBefore(at))));
+    }
+
+    private static Sql hasTerm(EventQuery.Narrowing narrowing) {
+        return Sql.joined(
+                " OR ",
+                narrowing.terms().stream()
+                        .map(term -> EpcisFilterQueries.condition(term.pattern(), term.field()))
+                        .toList());
     }
 
     private static String index(EventQuery query) {
@@ -102,12 +115,10 @@ final class EpcisEventQueries {
                 return new EventPage(found, Optional.empty());
             }
             Map<Long, EpcisEventRepository.Row> rows = epcisEventRepository
-                    .where(Sql.of(
-                            "id IN (?)",
-                            candidates.stream()
-                                    .filter(one -> one.characters() > 0)
-                                    .map(Candidate::id)
-                                    .toList()))
+                    .withIds(candidates.stream()
+                            .filter(one -> one.characters() > 0)
+                            .map(Candidate::id)
+                            .toList())
                     .stream()
                     .collect(Collectors.toMap(EpcisEventRepository.Row::id, row -> row));
             for (Candidate one : candidates) {
@@ -148,14 +159,14 @@ final class EpcisEventQueries {
                             : byId);
         }
         List<Candidate> next = Sql.of(
-                        "SELECT e.id, e.event_time, IF(?, e.characters, 0) FROM ? WHERE ? ORDER BY "
+                        "SELECT e.id, e.event_time, IF(?, e.characters, 0) AS characters FROM ? WHERE ? ORDER BY "
                                 + (query.byEventTime ? "e.event_time" + direction + ", " : "") + id + direction
                                 + " LIMIT ?",
                         hasTerms,
                         source,
                         Sql.joined(" AND ", all),
                         rowsMax)
-                .list(session, row -> new Candidate(row.getLong(1), row.getLong(2), row.getInt(3)));
+                .list(session, Candidate.class);
         int fitting = 0;
         for (int characters = 0; fitting < next.size() && characters < PAGE_CHARACTERS_MAX; fitting++) {
             characters += next.get(fitting).characters();

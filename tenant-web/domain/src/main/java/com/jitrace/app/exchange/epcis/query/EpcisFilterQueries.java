@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Searches the index of the terms that events contain. */
 @Dependent
 class EpcisFilterQueries {
 

@@ -7,7 +7,6 @@ import com.jitrace.app.exchange.epcis.format.EventHash;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.exchange.epcis.format.Vocabulary;
 import com.jitrace.app.exchange.epcis.store.IndexedField;
-import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.math.BigDecimal;
@@ -30,11 +29,23 @@ public final class EventQuery {
     static final int PARAMETERS_MAX = 30;
     private static final Pattern CONDITION = Pattern.compile("(EQ|GT|GE|LT|LE|MATCH|WD|EXISTS)_(.+)");
 
-    /** @param single whether it asks for one term, whose events the index has in their order */
-    record Narrowing(Sql condition, boolean single) {}
+    /** Events that have one of these terms in the index. */
+    record Narrowing(List<IndexTerm> terms) {
+        /** Whether it asks for one term, whose events the index has in their order. */
+        boolean single() {
+            return terms.size() == 1 && !terms.getFirst().pattern().open();
+        }
+    }
+
+    record IndexTerm(EpcPattern pattern, IndexedField field) {}
 
     final List<Narrowing> narrowings = new ArrayList<>();
-    final List<Sql> conditions = new ArrayList<>();
+    final Optional<Long> happenedFrom;
+    final Optional<Long> happenedBefore;
+
+    /** The keys of the wanted events, if it asks {@link #byEventId}. */
+    final List<String> eventKeys = new ArrayList<>();
+
     final List<Predicate<EpcisEvent>> tests = new ArrayList<>();
     final Optional<Long> recordedFrom;
     final Optional<Long> recordedBefore;
@@ -61,12 +72,8 @@ public final class EventQuery {
         unread.entrySet()
                 .removeIf(one -> !one.getKey().startsWith("EXISTS_")
                         && one.getValue().stream().allMatch(String::isEmpty));
-        take("GE_eventTime", ".+")
-                .map(EventQuery::time)
-                .ifPresent(at -> conditions.add(Sql.of("e.event_time >= ?", at)));
-        take("LT_eventTime", ".+")
-                .map(EventQuery::time)
-                .ifPresent(at -> conditions.add(Sql.of("e.event_time < ?", at)));
+        happenedFrom = take("GE_eventTime", ".+").map(EventQuery::time);
+        happenedBefore = take("LT_eventTime", ".+").map(EventQuery::time);
         recordedFrom = take("GE_recordTime", ".+").map(EventQuery::time);
         recordedBefore = take("LT_recordTime", ".+").map(EventQuery::time);
         countLimit = take("eventCountLimit", "\\d{1,9}").map(Integer::valueOf);
@@ -75,7 +82,8 @@ public final class EventQuery {
             throw wrong("Give eventCountLimit or maxEventCount, not both.");
         }
         Optional<String> order = take("orderBy", "eventTime|recordTime");
-        byEventTime = order.map("eventTime"::equals).orElse(!conditions.isEmpty() && recordedFrom.isEmpty());
+        byEventTime = order.map("eventTime"::equals)
+                .orElse((happenedFrom.isPresent() || happenedBefore.isPresent()) && recordedFrom.isEmpty());
         descending = take("orderDirection", "ASC|DESC").map("DESC"::equals).orElse(order.isPresent());
         byEventId = unread.containsKey("EQ_eventID");
         unread.forEach((name, values) -> add(name.equals("eventType") ? "EQ_eventType" : name, values, entriesOfItem));
@@ -129,11 +137,7 @@ public final class EventQuery {
             throw wrong(name + " is no parameter that this server knows. Master data cannot be queried.");
         }
         if (name.equals("EQ_eventID")) {
-            conditions.add(Sql.of(
-                    "e.event_key IN (?)",
-                    values.stream()
-                            .flatMap(id -> Stream.of(KeptEvent.key(id, false), KeptEvent.key(id, true)))
-                            .toList()));
+            values.forEach(id -> eventKeys.addAll(List.of(KeptEvent.key(id, false), KeptEvent.key(id, true))));
             return;
         }
         if (name.equals("EQ_action") && !Set.of("ADD", "OBSERVE", "DELETE").containsAll(values)) {
@@ -181,17 +185,13 @@ public final class EventQuery {
                         .map(Vocabulary::comparable)
                         .anyMatch(value -> patterns.stream().anyMatch(pattern -> pattern.matches(value)))
                 || countedEntries.contains(event.word("jitrace:countedEntry")));
-        field.index().ifPresent(index -> {
-            List<Sql> terms = Stream.concat(
-                            patterns.stream().map(pattern -> EpcisFilterQueries.condition(pattern, index)),
-                            countedEntries.stream()
-                                    .map(leaf -> EpcisFilterQueries.condition(
-                                            EpcPattern.exactly(leaf), IndexedField.COUNTED_ENTRY)))
-                    .toList();
-            narrowings.add(new Narrowing(
-                    Sql.joined(" OR ", terms),
-                    terms.size() == 1 && !patterns.getFirst().open()));
-        });
+        field.index()
+                .ifPresent(index -> narrowings.add(new Narrowing(Stream.concat(
+                                patterns.stream().map(pattern -> new IndexTerm(pattern, index)),
+                                countedEntries.stream()
+                                        .map(leaf ->
+                                                new IndexTerm(EpcPattern.exactly(leaf), IndexedField.COUNTED_ENTRY)))
+                        .toList())));
     }
 
     private void compare(QueryField field, String operator, List<String> values) {

@@ -11,6 +11,7 @@ import com.jitrace.app.goods.transport.AddedWaypoints;
 import com.jitrace.app.goods.transport.AddingWaypoints;
 import com.jitrace.app.goods.transport.ReportedPosition;
 import com.jitrace.app.goods.transport.Waypoint;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.text.Language;
@@ -114,7 +115,9 @@ class EventWaypoints {
                         .map(item -> new Pieces.Stretch(item.ref(), new Run.Span(item.index(), item.index())))
                         .toList();
         return new AddingWaypoints.NamedLoad(
-                filled(numbers), Pieces.of(items), filled(EpcisStepQueries.searchableLabels(named.epcs())));
+                filled(numbers),
+                Pieces.of(items),
+                filled(named.epcs().stream().map(DocumentGoods::label).map(AsciiColumn::searchValue)));
     }
 
     private static Set<String> filled(Stream<String> texts) {

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.movement.PartnerGoodsQueries;
 import com.jitrace.app.goods.serial.Makers;
 import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
@@ -27,7 +28,7 @@ class MappingContexts {
     private final Partners partners;
     private final ReadModelQueries readModelQueries;
     private final PartnerGoodsQueries partnerGoods;
-    private final EpcisStepQueries epcisStepQueries;
+    private final SiteRepository siteRepository;
     private final OutsideCustomerRepository outsideCustomerRepository;
     private final AdoptionQueries adoptionQueries;
     private final SerialPermitRepository serialPermitRepository;
@@ -41,7 +42,7 @@ class MappingContexts {
             Partners partners,
             ReadModelQueries readModelQueries,
             PartnerGoodsQueries partnerGoods,
-            EpcisStepQueries epcisStepQueries,
+            SiteRepository siteRepository,
             OutsideCustomerRepository outsideCustomerRepository,
             AdoptionQueries adoptionQueries,
             SerialPermitRepository serialPermitRepository,
@@ -52,7 +53,7 @@ class MappingContexts {
         this.finding = finding;
         this.partners = partners;
         this.readModelQueries = readModelQueries;
-        this.epcisStepQueries = epcisStepQueries;
+        this.siteRepository = siteRepository;
         this.outsideCustomerRepository = outsideCustomerRepository;
         this.adoptionQueries = adoptionQueries;
         this.serialPermitRepository = serialPermitRepository;
@@ -61,7 +62,7 @@ class MappingContexts {
 
     MappingContext open(OrganisationId self, StepPlan plan, DocumentOutline outline, long now) {
         TradeDirectory directory =
-                new TradeDirectory(epcisStepQueries, productRepository, databases, organisations, partners, self);
+                new TradeDirectory(siteRepository, productRepository, databases, organisations, partners, self);
         BrandSerials serials = BrandSerials.read(
                 adoptionQueries,
                 serialPermitRepository,

@@ -34,7 +34,7 @@ public class PlanningSteps {
     private final RecordingSteps recording;
     private final AdoptingEventSerials adopting;
     private final EventWaypoints waypoints;
-    private final CapturedEntryRepository.Factory capturedEntryRepositoryFactory;
+    private final CapturedEntryRepository capturedEntryRepository;
     private final EpcisEventRepository epcisEventRepository;
 
     @Inject
@@ -44,14 +44,14 @@ public class PlanningSteps {
             RecordingSteps recording,
             AdoptingEventSerials adopting,
             EventWaypoints waypoints,
-            CapturedEntryRepository.Factory capturedEntryRepositoryFactory,
+            CapturedEntryRepository capturedEntryRepository,
             EpcisEventRepository epcisEventRepository) {
         this.waypoints = waypoints;
         this.unitOfWork = unitOfWork;
         this.contexts = contexts;
         this.recording = recording;
         this.adopting = adopting;
-        this.capturedEntryRepositoryFactory = capturedEntryRepositoryFactory;
+        this.capturedEntryRepository = capturedEntryRepository;
         this.epcisEventRepository = epcisEventRepository;
     }
 
@@ -148,9 +148,9 @@ public class PlanningSteps {
     private void declare(EventMapping mapping, String key, Backlog backlog) {
         MappingContext context = mapping.context();
         Optional<String> alone =
-                unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepositoryFactory.soleSubmission(key));
+                unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.soleSubmission(key));
         Optional<String> shared =
-                unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepositoryFactory.sharedSubmissions(key));
+                unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.sharedSubmissions(key));
         Act kind = EventActs.of(mapping.event()).orElse(Act.OBSERVE);
         if (alone.isEmpty() && shared.isEmpty() && backlog.rests().containsKey(key)) {
             mapping.note(StoredOnly.DECLARED_WRONG);

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.partner.Partners;
 import com.jitrace.app.organisation.site.Site;
+import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -41,20 +42,20 @@ final class TradeDirectory {
     private final Map<OrganisationId, BrandSites> brands = new HashMap<>();
 
     TradeDirectory(
-            EpcisStepQueries epcisStepQueries,
+            SiteRepository siteRepository,
             ProductRepository productRepository,
             Databases databases,
             Organisations organisations,
             Partners partners,
             OrganisationId self) {
-        Supplier<List<Site>> withGln = () -> epcisStepQueries.ownSitesWithGln();
+        Supplier<List<Site>> withGln = siteRepository::openWithGln;
         for (Party party : organisations.parties(self, PartyScope.NOT_DECLINED)) {
             OrganisationId brand = party.tenant();
             List<Site> sites = partners.lasts(party) ? databases.readOnly(brand, withGln) : List.of();
             if (sites.stream().anyMatch(site -> site.party().equals(party.id()))) {
 
                 databases
-                        .readOnly(brand, () -> epcisStepQueries.partnerSitesWithGln(party))
+                        .readOnly(brand, () -> siteRepository.openWithGlnForAnyBrand(party.id()))
                         .forEach(site -> sitesForAnyBrand.put(site.gln(), site));
             }
             gtins.addAll(databases.readOnly(brand, () -> productRepository.gtins()));

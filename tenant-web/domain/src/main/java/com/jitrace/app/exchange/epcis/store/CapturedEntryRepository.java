@@ -3,6 +3,7 @@ package com.jitrace.app.exchange.epcis.store;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.EntryFeedQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -17,7 +18,16 @@ import java.util.stream.IntStream;
 import org.hibernate.Session;
 
 /** The entries that captured events caused, which must not become events a second time. */
-public record CapturedEntryRepository(Session session, Outbox outbox) {
+@Dependent
+public class CapturedEntryRepository {
+    private final Session session;
+    private final Outbox outbox;
+
+    @Inject
+    CapturedEntryRepository(Session session, Outbox outbox) {
+        this.session = session;
+        this.outbox = outbox;
+    }
 
     /** The names of the certified entries of these submissions, each with its submission. */
     public Map<String, Long> of(List<Long> submissions) {
@@ -50,9 +60,8 @@ public record CapturedEntryRepository(Session session, Outbox outbox) {
                 of(Sql.of("SELECT outbox_id FROM epcis_submission").list(session, row -> row.getLong("outbox_id")))
                         .keySet());
         all.addAll(Sql.of(
-                        "SELECT DISTINCT c.entry FROM rm_event e JOIN epcis_entry c ON c.entry = e.entry WHERE e.leaf_index BETWEEN ? AND ?",
-                        first,
-                        last)
+                        "SELECT DISTINCT c.entry FROM (?) e JOIN epcis_entry c ON c.entry = e.entry",
+                        EntryFeedQueries.stepsBetween(first, last))
                 .texts(session));
         return all;
     }
@@ -66,34 +75,19 @@ public record CapturedEntryRepository(Session session, Outbox outbox) {
                 "");
     }
 
-    /** Holds what each {@link CapturedEntryRepository} needs, so that its callers do not. */
-    @Dependent
-    public static class Factory {
-        private final Session session;
+    public Term movementsKept(Duration kept) {
+        return new Term("epcis_movement", List.of("event_key"), "moved_at", "TRUE", kept);
+    }
 
-        @Inject
-        Factory(Session session) {
-            this.session = session;
-        }
+    /** The submission that only the event with this key caused. */
+    public Optional<String> soleSubmission(String key) {
+        return Sql.of("SELECT outbox_id FROM epcis_entry WHERE sole_event = ? ORDER BY outbox_id DESC LIMIT 1", key)
+                .first(session, row -> row.getString("outbox_id"));
+    }
 
-        public CapturedEntryRepository create(Outbox outbox) {
-            return new CapturedEntryRepository(session, outbox);
-        }
-
-        public Term movementsKept(Duration kept) {
-            return new Term("epcis_movement", List.of("event_key"), "moved_at", "TRUE", kept);
-        }
-
-        /** The submission that only the event with this key caused. */
-        public Optional<String> soleSubmission(String key) {
-            return Sql.of("SELECT outbox_id FROM epcis_entry WHERE sole_event = ? ORDER BY outbox_id DESC LIMIT 1", key)
-                    .first(session, row -> row.getString("outbox_id"));
-        }
-
-        /** Those that it shared with other events, with blanks between them. */
-        public Optional<String> sharedSubmissions(String key) {
-            return Sql.of("SELECT submissions FROM epcis_movement WHERE event_key = ?", key)
-                    .first(session, row -> row.getString("submissions"));
-        }
+    /** Those that it shared with other events, with blanks between them. */
+    public Optional<String> sharedSubmissions(String key) {
+        return Sql.of("SELECT submissions FROM epcis_movement WHERE event_key = ?", key)
+                .first(session, row -> row.getString("submissions"));
     }
 }

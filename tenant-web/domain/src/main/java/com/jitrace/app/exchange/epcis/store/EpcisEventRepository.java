@@ -4,6 +4,7 @@ import com.jitrace.app.exchange.epcis.format.DocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.KeptEvent;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.readmodel.EntryFeedQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.hibernate.Session;
 
-/** The events of one organisation, in the caller's session. Ids and record times rise together, and no event ever changes. */
+/** The events of one organisation, in the open database. Ids and record times rise together, and no event ever changes. */
 @Dependent
 public class EpcisEventRepository {
 
@@ -43,7 +44,11 @@ public class EpcisEventRepository {
     }
 
     public static KeptEvent kept(ResultSet row) throws SQLException {
-        return new KeptEvent(row.getString(1), row.getString(2), row.getString(3), row.getBoolean(4));
+        return new KeptEvent(
+                row.getString("body"),
+                row.getString("event_id"),
+                row.getString("hash"),
+                row.getBoolean("declares_error"));
     }
 
     /** Returns the id of the first one; the others follow it. */
@@ -139,7 +144,11 @@ public class EpcisEventRepository {
         return where(Sql.of("event_key IN (?)", List.of(KeptEvent.key(eventId, false), KeptEvent.key(eventId, true))));
     }
 
-    public List<Row> where(Sql condition) {
+    public List<Row> withIds(List<Long> ids) {
+        return where(Sql.of("id IN (?)", ids));
+    }
+
+    private List<Row> where(Sql condition) {
         return Sql.of("SELECT " + KEPT_COLUMNS + ", id, record_time, leaf_index FROM epcis_event WHERE ?", condition)
                 .list(
                         session,
@@ -161,5 +170,14 @@ public class EpcisEventRepository {
 
     public long lockLastLeaf() {
         return Sql.of("SELECT last_leaf FROM epcis_counter FOR UPDATE").number(session);
+    }
+
+    public void setLastLeaf(long leaf) {
+        Sql.of("UPDATE epcis_counter SET last_leaf = ?", leaf).execute(session);
+    }
+
+    /** A condition: the read model has records that are no events yet. */
+    public static Sql isBehindReadModel() {
+        return Sql.of("(SELECT last_leaf FROM epcis_counter) < ?", EntryFeedQueries.lastLeaf());
     }
 }

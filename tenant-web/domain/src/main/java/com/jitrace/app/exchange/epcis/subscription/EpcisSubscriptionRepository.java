@@ -1,17 +1,22 @@
 package com.jitrace.app.exchange.epcis.subscription;
 
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
+import com.jitrace.app.exchange.epcis.work.EpcisDueQueries;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
-import java.time.Duration;
 import java.util.List;
 import org.hibernate.Session;
 
 /** Reads and writes the table {@code epcis_subscription} in the open database. */
 @Dependent
-class EpcisSubscriptionRepository {
+class EpcisSubscriptionRepository implements EpcisDueQueries {
+    private static final Sql HAS_WORK = Sql.of(
+            "(NOT s.streams OR s.last_event < (SELECT last_event FROM epcis_counter) OR ?)",
+            EpcisEventRepository.isBehindReadModel());
+
     record Due(String id, String name, JsonObject query, JsonObject definition, long cursor, long at) {}
 
     private final Session session;
@@ -21,24 +26,30 @@ class EpcisSubscriptionRepository {
         this.session = session;
     }
 
+    @Override
+    public List<Sql> dueTimes() {
+        return List.of(Sql.of("SELECT MIN(s.due_at) FROM epcis_subscription s WHERE ?", HAS_WORK));
+    }
+
     List<Due> due(long now) {
         return Sql.of(
-                        "SELECT s.id, q.name, q.definition, s.definition, s.last_event, s.due_at FROM epcis_subscription s JOIN epcis_query q ON q.name = s.query_name WHERE s.due_at <= ? AND "
-                                + ServingSubscriptions.HAS_WORK,
-                        now)
+                        "SELECT s.id, q.name, q.definition AS query_definition, s.definition, s.last_event, s.due_at FROM epcis_subscription s JOIN epcis_query q ON q.name = s.query_name WHERE s.due_at <= ? AND ?",
+                        now,
+                        HAS_WORK)
                 .list(
                         session,
                         row -> new Due(
-                                row.getString(1),
-                                row.getString(2),
-                                JsonFactory.read(row.getString(3)),
-                                JsonFactory.read(row.getString(4)),
-                                row.getLong(5),
-                                row.getLong(6)));
+                                row.getString("id"),
+                                row.getString("name"),
+                                JsonFactory.read(row.getString("query_definition")),
+                                JsonFactory.read(row.getString("definition")),
+                                row.getLong("last_event"),
+                                row.getLong("due_at")));
     }
 
+    /** False when another web node has served it meanwhile. */
     boolean lockIfUnchanged(Due due) {
-        return Sql.of(
+        return !Sql.of(
                         "SELECT id FROM epcis_subscription WHERE id = ? AND last_event = ? AND due_at = ? FOR UPDATE",
                         due.id(),
                         due.cursor(),
@@ -47,12 +58,8 @@ class EpcisSubscriptionRepository {
                 .isEmpty();
     }
 
-    void advance(boolean served, long cursor, long dueCursor, long next, long now, Duration pause, String dueId) {
-        Sql.of(
-                        "UPDATE epcis_subscription SET last_event = ?, due_at = ? WHERE id = ?",
-                        served ? cursor : dueCursor,
-                        served ? next : now + pause.toMillis(),
-                        dueId)
+    void setProgress(String id, long lastEvent, long dueAt) {
+        Sql.of("UPDATE epcis_subscription SET last_event = ?, due_at = ? WHERE id = ?", lastEvent, dueAt, id)
                 .execute(session);
     }
 

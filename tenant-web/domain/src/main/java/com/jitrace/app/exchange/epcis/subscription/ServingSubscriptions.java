@@ -2,12 +2,10 @@ package com.jitrace.app.exchange.epcis.subscription;
 
 import com.jitrace.app.exchange.epcis.format.DocumentWriter;
 import com.jitrace.app.exchange.epcis.format.Syntax;
-import com.jitrace.app.exchange.epcis.history.FollowingRecords;
 import com.jitrace.app.exchange.epcis.query.EventQuery;
 import com.jitrace.app.exchange.epcis.query.NewEvents;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -19,9 +17,6 @@ import java.util.List;
 @ApplicationScoped
 class ServingSubscriptions implements EpcisTask {
     private static final Duration PAUSE = Duration.ofMinutes(5);
-    static final String HAS_WORK = "(NOT s.streams OR s.last_event < (SELECT last_event FROM epcis_counter) OR "
-            + FollowingRecords.IS_BEHIND + ")";
-
     private final UnitOfWork unitOfWork;
     private final NewEvents newEvents;
     private final SubscriptionEndpoints endpoints;
@@ -40,11 +35,6 @@ class ServingSubscriptions implements EpcisTask {
     }
 
     @Override
-    public Sql dueAt() {
-        return Sql.of("SELECT MIN(s.due_at) FROM epcis_subscription s WHERE " + HAS_WORK);
-    }
-
-    @Override
     public Progress advance(OrganisationId organisation) {
         List<EpcisSubscriptionRepository.Due> all =
                 unitOfWork.readDatabaseOf(organisation, () -> epcisSubscriptionRepository.due(unitOfWork.now()));
@@ -57,7 +47,7 @@ class ServingSubscriptions implements EpcisTask {
 
     /** False when another web node was faster. */
     private boolean serve(OrganisationId organisation, EpcisSubscriptionRepository.Due due, NewEvents.Found found) {
-        if (epcisSubscriptionRepository.lockIfUnchanged(due)) {
+        if (!epcisSubscriptionRepository.lockIfUnchanged(due)) {
             return false;
         }
         long now = unitOfWork.now();
@@ -77,7 +67,8 @@ class ServingSubscriptions implements EpcisTask {
         long next = found.complete() && due.definition().get("schedule") instanceof JsonObject schedule
                 ? new QuerySchedule(schedule).next(now)
                 : due.at();
-        epcisSubscriptionRepository.advance(served, found.cursor(), due.cursor(), next, now, PAUSE, due.id());
+        epcisSubscriptionRepository.setProgress(
+                due.id(), served ? found.cursor() : due.cursor(), served ? next : now + PAUSE.toMillis());
         return true;
     }
 }

@@ -44,7 +44,7 @@ class EpcisWork implements BackgroundWork, Chore {
     @Override
     public Schedule schedule(OrganisationId organisation) {
 
-        return look -> epcisWorkQueries.nextDueAt(tasks);
+        return look -> epcisWorkQueries.nextDueAt();
     }
 
     @Override

@@ -3,29 +3,29 @@ package com.jitrace.app.exchange.epcis.work;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.util.List;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Finds when the open database next has EPCIS work. */
 @Dependent
 class EpcisWorkQueries {
-
     private final Session session;
+    private final List<EpcisDueQueries> sources;
 
     @Inject
-    EpcisWorkQueries(Session session) {
+    EpcisWorkQueries(Session session, @Any Instance<EpcisDueQueries> sources) {
         this.session = session;
+        this.sources = sources.stream().toList();
     }
 
-    long nextDueAt(Instance<EpcisTask> tasks) {
-        Sql first = Sql.of(
-                "SELECT LEAST(?)",
-                Sql.joined(
-                        ", ",
-                        tasks.stream()
-                                .map(task -> Sql.of("COALESCE((?), ?)", task.dueAt(), Chore.NEVER))
-                                .toList()));
-        return first.number(session);
+    long nextDueAt() {
+        List<Sql> times = sources.stream()
+                .flatMap(source -> source.dueTimes().stream())
+                .map(time -> Sql.of("COALESCE((?), ?)", time, Chore.NEVER))
+                .toList();
+        return Sql.of("SELECT LEAST(?)", Sql.joined(", ", times)).number(session);
     }
 }

@@ -10,11 +10,13 @@ import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.EntryFeedQueries;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,14 +40,23 @@ public class TableFileQueries {
     private final GoodsNameQueries goodsNameQueries;
     private final Organisations organisations;
     private final Session session;
+    private final EntryFeedQueries entryFeedQueries;
+    private final WhereaboutsQueries whereaboutsQueries;
 
     @Inject
     TableFileQueries(
-            UnitOfWork unitOfWork, GoodsNameQueries goodsNameQueries, Organisations organisations, Session session) {
+            UnitOfWork unitOfWork,
+            GoodsNameQueries goodsNameQueries,
+            Organisations organisations,
+            Session session,
+            EntryFeedQueries entryFeedQueries,
+            WhereaboutsQueries whereaboutsQueries) {
         this.unitOfWork = unitOfWork;
         this.goodsNameQueries = goodsNameQueries;
         this.organisations = organisations;
         this.session = session;
+        this.entryFeedQueries = entryFeedQueries;
+        this.whereaboutsQueries = whereaboutsQueries;
     }
 
     /** What follows the cursor, which is a step's place in the chain and so outlasts a rebuild of the read model. */
@@ -54,17 +65,14 @@ public class TableFileQueries {
                 .map(Long::valueOf)
                 .toList();
         Map<String, String> parties = goodsNameQueries.parties();
-        Sql query = Sql.of(
-                "SELECT * FROM rm_event WHERE (leaf_index > ? OR leaf_index = ? AND part > ?) AND act IN (?)"
-                        + " AND (author IN (?) OR to_party IN (?) OR ref IN (SELECT ref FROM code_batch)) ORDER BY leaf_index, part LIMIT ?",
-                after.getFirst(),
-                after.getFirst(),
-                after.getLast(),
-                ACTS,
-                goodsNameQueries.ownParties(),
-                goodsNameQueries.ownParties(),
-                MOVEMENT_ROWS_MAX);
-        List<BatchRow> rows = unitOfWork.inTransaction(() -> query.list(session, row -> movement(row, parties)));
+        ItemEvent.Id last = new ItemEvent.Id(after.getFirst(), after.getLast().intValue());
+        Collection<String> ownParties = goodsNameQueries.ownParties();
+        List<BatchRow> rows = unitOfWork
+                .inTransaction(() -> entryFeedQueries.movementsAfter(
+                        last, ACTS, ownParties, Sql.of("SELECT ref FROM code_batch"), MOVEMENT_ROWS_MAX))
+                .stream()
+                .map(step -> movement(step, parties))
+                .toList();
         return rows.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new OutgoingFile.Next(
@@ -74,43 +82,40 @@ public class TableFileQueries {
                         rows.size() == MOVEMENT_ROWS_MAX));
     }
 
-    private static BatchRow movement(ResultSet row, Map<String, String> parties) throws SQLException {
-        String id = row.getLong("leaf_index") + "/" + row.getInt("part");
-        int first = row.getInt("first_index");
-        int last = row.getInt("last_index");
-        long time = row.getLong(row.getLong("captured_at") > 0 ? "captured_at" : "block_time");
+    private static BatchRow movement(EntryFeedQueries.Movement step, Map<String, String> parties) {
+        String id = step.leafIndex() + "/" + step.part();
         return new BatchRow(
                 id,
-                row.getString("ref"),
+                step.ref(),
                 List.of(
-                        first,
-                        last,
-                        last - first + 1,
-                        row.getString("act"),
-                        Instant.ofEpochMilli(time),
-                        party(row, "author", parties),
-                        party(row, "to_party", parties),
-                        row.getString("region"),
+                        step.firstIndex(),
+                        step.lastIndex(),
+                        step.lastIndex() - step.firstIndex() + 1,
+                        step.act(),
+                        Instant.ofEpochMilli(step.happenedAt()),
+                        nameOf(step.author(), parties),
+                        nameOf(step.toParty(), parties),
+                        step.region(),
                         id));
     }
 
     /** The whole stock, unless it is as in the last file, whose hash the cursor is. */
     Optional<OutgoingFile.Next> stock(String cursor, String format) {
         Map<String, String> parties = goodsNameQueries.parties();
-        Sql query = Sql.of(
-                "SELECT * FROM rm_holding WHERE status = 'released' AND items > 0 AND ? ORDER BY ref, custodian, addressee, place LIMIT ?",
-                goodsNameQueries.followed(),
-                STOCK_ROWS_MAX + 1);
-        List<BatchRow> held = unitOfWork.inTransaction(() -> query.list(
-                session,
-                row -> new BatchRow(
-                        "",
-                        row.getString("ref"),
-                        List.of(
-                                row.getInt("items"),
-                                party(row, "custodian", parties),
-                                party(row, "addressee", parties),
-                                row.getString("place")))));
+        Sql followed = goodsNameQueries.followed();
+        List<BatchRow> held =
+                unitOfWork
+                        .inTransaction(() -> whereaboutsQueries.releasedHoldings(followed, STOCK_ROWS_MAX + 1))
+                        .stream()
+                        .map(one -> new BatchRow(
+                                "",
+                                one.ref(),
+                                List.of(
+                                        one.items(),
+                                        nameOf(one.custodian(), parties),
+                                        nameOf(one.addressee(), parties),
+                                        one.place())))
+                        .toList();
         if (held.size() > STOCK_ROWS_MAX) {
             throw new RouteFailure("routes.stock-too-large", STOCK_ROWS_MAX);
         }
@@ -120,8 +125,8 @@ public class TableFileQueries {
                 .map(hash -> new OutgoingFile.Next(table.as(format), hash, false));
     }
 
-    private static String party(ResultSet row, String column, Map<String, String> parties) throws SQLException {
-        return parties.getOrDefault(row.getString(column), row.getString(column));
+    private static String nameOf(String party, Map<String, String> names) {
+        return names.getOrDefault(party, party);
     }
 
     private OutgoingTable table(String name, String columns, List<BatchRow> rows) {

@@ -68,7 +68,7 @@ public class PackingOrders {
 
     /** The open orders with the oldest first, or the others with the newest first. */
     public List<ShopOrder> list(boolean open, String number, int offset) {
-        return unitOfWork.inTransaction(() -> shopOrderRepository.list(order(open), open, number, LISTED_MAX, offset));
+        return unitOfWork.inTransaction(() -> shopOrderRepository.list(open, number, LISTED_MAX, offset));
     }
 
     public ListRows<ShopOrder> page(boolean open, ListQuery query) {
@@ -76,10 +76,6 @@ public class PackingOrders {
         return unitOfWork
                 .inTransaction(() -> shopOrderRepository.pageIds(open, query))
                 .load(ids -> unitOfWork.inTransaction(() -> shopOrderRepository.findInOrder(ids)));
-    }
-
-    static String order(boolean open) {
-        return open ? "created_at, id" : "created_at DESC, id DESC";
     }
 
     public long countOpen() {

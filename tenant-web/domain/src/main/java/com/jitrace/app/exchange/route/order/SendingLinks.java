@@ -10,14 +10,12 @@ import com.jitrace.app.exchange.route.RouteReceipts;
 import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.exchange.route.goods.SubmissionOutcomes;
 import com.jitrace.app.exchange.route.transport.RouteRequests;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.spi.connector.ShopConnector;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Gives the shop the buyer's links once the sale is final. Each order has its own retries, so one that the shop refuses holds up no other. */
 @ApplicationScoped
@@ -28,7 +26,6 @@ public class SendingLinks {
     private final SubmissionOutcomes submissions;
     private final RouteRequests requests;
     private final RouteReceipts receipts;
-    private final Session session;
     private final RouteRepository routeRepository;
     private final ShopOrderRepository shopOrderRepository;
 
@@ -38,28 +35,21 @@ public class SendingLinks {
             SubmissionOutcomes submissions,
             RouteRequests requests,
             RouteReceipts receipts,
-            Session session,
             RouteRepository routeRepository,
             ShopOrderRepository shopOrderRepository) {
         this.unitOfWork = unitOfWork;
         this.submissions = submissions;
         this.requests = requests;
         this.receipts = receipts;
-        this.session = session;
         this.routeRepository = routeRepository;
         this.shopOrderRepository = shopOrderRepository;
     }
 
     /** Returns when it has work again, in milliseconds since 1970. */
     public long run(Route route) {
-        Sql unlinked = Sql.of("route_id = ? AND state IN ('PENDING', 'SOLD')", route.id());
-        Sql due = Sql.of(
-                "? AND due_at <= ? ORDER BY due_at, created_at LIMIT ?",
-                unlinked,
-                unitOfWork.now(),
-                ORDERS_PER_RUN_MAX);
         boolean waits = false;
-        for (ShopOrder order : unitOfWork.inTransaction(() -> shopOrderRepository.where(due))) {
+        for (ShopOrder order : unitOfWork.inTransaction(
+                () -> shopOrderRepository.dueForLinks(route.id(), unitOfWork.now(), ORDERS_PER_RUN_MAX))) {
             Optional<List<RouteFault>> refusals = submissions.decided(order.submissions());
             if (refusals.isEmpty()) {
                 waits = true;
@@ -71,9 +61,7 @@ public class SendingLinks {
         }
         return waits
                 ? RoutePauses.soon(unitOfWork.now())
-                : unitOfWork.inTransaction(() -> Sql.of(
-                                "SELECT COALESCE(MIN(due_at), ?) FROM shop_order WHERE ?", Long.MAX_VALUE, unlinked)
-                        .number(session));
+                : unitOfWork.inTransaction(() -> shopOrderRepository.nextDueAt(route.id()));
     }
 
     private void send(Route route, ShopOrder order) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** The table of shop orders, in one session. Changes are made with the order's route locked. */
+/** The shop orders in the open database. Changes are made with the order's route locked. */
 @Dependent
 class ShopOrderRepository {
 
@@ -32,7 +32,7 @@ class ShopOrderRepository {
         return where(Sql.of("id = ?", Sql.ascii(id))).stream().findFirst();
     }
 
-    List<ShopOrder> where(Sql conditionAndOrder) {
+    private List<ShopOrder> where(Sql conditionAndOrder) {
         return Sql.of("SELECT * FROM shop_order WHERE ?", conditionAndOrder).list(session, ShopOrderRepository::read);
     }
 
@@ -95,20 +95,19 @@ class ShopOrderRepository {
                 row.getLong("created_at"));
     }
 
-    List<ShopOrder> list(String order, boolean open, String number, int listedMax, int offset) {
-        return this.where(Sql.of("? ORDER BY " + order + " LIMIT ? OFFSET ?", wanted(open, number), listedMax, offset));
+    List<ShopOrder> list(boolean open, String number, int rowsMax, int offset) {
+        return where(Sql.of("? ORDER BY " + order(open) + " LIMIT ? OFFSET ?", wanted(open, number), rowsMax, offset));
     }
 
     ListRows<String> pageIds(boolean open, ListQuery query) {
-        SqlList list = new SqlList(
-                        "id", Sql.of("shop_order WHERE ?", wanted(open, query.text())), PackingOrders.order(open))
+        SqlList list = new SqlList("id", Sql.of("shop_order WHERE ?", wanted(open, query.text())), order(open))
                 .sortable("number", "number")
                 .sortable("state", "state");
         return list.keys(session, query);
     }
 
     List<ShopOrder> findInOrder(List<String> ids) {
-        return this.where(SqlList.inOrder("id", ids));
+        return where(SqlList.inOrder("id", ids));
     }
 
     long countOpen() {
@@ -118,5 +117,25 @@ class ShopOrderRepository {
     private static Sql wanted(boolean open, String number) {
         return Sql.of(open ? "state = 'OPEN'" : "state <> 'OPEN' AND products <> '[]'")
                 .andIf(!number.isEmpty(), "number LIKE ?", Sql.containing(number));
+    }
+
+    /** Packed orders whose links the shop does not have yet, and whose pause is over. */
+    List<ShopOrder> dueForLinks(String routeId, long now, int rowsMax) {
+        return where(
+                Sql.of("? AND due_at <= ? ORDER BY due_at, created_at LIMIT ?", isUnlinked(routeId), now, rowsMax));
+    }
+
+    /** When the next of them is due; {@link Long#MAX_VALUE} for never. */
+    long nextDueAt(String routeId) {
+        return Sql.of("SELECT COALESCE(MIN(due_at), ?) FROM shop_order WHERE ?", Long.MAX_VALUE, isUnlinked(routeId))
+                .number(session);
+    }
+
+    private static Sql isUnlinked(String routeId) {
+        return Sql.of("route_id = ? AND state IN ('PENDING', 'SOLD')", routeId);
+    }
+
+    private static String order(boolean open) {
+        return open ? "created_at, id" : "created_at DESC, id DESC";
     }
 }

@@ -14,7 +14,6 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +43,6 @@ class AnchoringEventsTest {
                 new NoteAuthors(application.the(Organisations.class), new ChainRules(3)),
                 application.the(Outbox.class),
                 application.the(CaptureEndings.class),
-                application.the(Session.class),
                 application.the(EpcisAnchorRepository.class),
                 application.the(EpcisCaptureRepository.Factory.class)));
 
