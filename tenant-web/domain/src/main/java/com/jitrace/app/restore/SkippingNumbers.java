@@ -1,7 +1,7 @@
 package com.jitrace.app.restore;
 
 import com.jitrace.app.exchange.route.RouteRepository;
-import com.jitrace.app.organisation.event.DomainEventRepository;
+import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Provisioning;
@@ -24,18 +24,15 @@ class SkippingNumbers {
     private static final long MILLIS_PER_FILE_MIN = 1_000;
 
     private final Provisioning provisioning;
-    private final DomainEventRepository domainEventRepository;
+    private final EventLog eventLog;
     private final Databases databases;
     private final RouteRepository routeRepository;
 
     @Inject
     SkippingNumbers(
-            Provisioning provisioning,
-            DomainEventRepository domainEventRepository,
-            Databases databases,
-            RouteRepository routeRepository) {
+            Provisioning provisioning, EventLog eventLog, Databases databases, RouteRepository routeRepository) {
         this.provisioning = provisioning;
-        this.domainEventRepository = domainEventRepository;
+        this.eventLog = eventLog;
         this.databases = databases;
         this.routeRepository = routeRepository;
     }
@@ -43,7 +40,7 @@ class SkippingNumbers {
     void skip(OrganisationId organisation, long restoredAt) {
         long next = restoredAt * NUMBERS_PER_MILLI_MAX;
         // comes first, because it migrates the database of an older backup
-        domainEventRepository.skipTo(organisation, next);
+        eventLog.skipTo(organisation, next);
         databases.inTransaction(organisation, () -> {
             routeRepository.skipFileNumbersTo(restoredAt / MILLIS_PER_FILE_MIN);
             return true;

@@ -12,7 +12,7 @@ import com.jitrace.app.governance.Authorising;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
-import com.jitrace.app.organisation.event.DomainEventRepository;
+import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.AdministratorLogin;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
@@ -84,16 +84,16 @@ class RestoreIT extends RestoreFixture {
 
     @Test
     void noNumberIsGivenTwiceWhenOneBackupIsRestoredTwice() throws Exception {
-        DomainEventRepository domainEventRepository = APPLICATION.the(DomainEventRepository.class);
+        EventLog eventLog = APPLICATION.the(EventLog.class);
         List<String> dump = dump(database(brand.id()), "outbox", "domain_event", "event_counter");
         List<String> given = new ArrayList<>();
         for (int round = 0; round < 3; round++) {
             brand.product("Lost " + round);
             given.addAll(column("SELECT MAX(id) FROM outbox"));
-            long cursor = domainEventRepository.lastNumber(brand.id());
+            long cursor = eventLog.lastNumber(brand.id());
             run(dump);
             restore(true, Optional.empty());
-            assertThat(domainEventRepository.after(brand.id(), cursor, Set.of(), 9))
+            assertThat(eventLog.after(brand.id(), cursor, Set.of(), 9))
                     .extracting(StoredEvent::type)
                     .containsExactly(InstallationRestored.TYPE);
         }

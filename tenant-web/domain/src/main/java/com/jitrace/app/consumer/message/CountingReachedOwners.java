@@ -4,7 +4,6 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.recall.RecallQueries;
-import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -14,26 +13,20 @@ import java.util.Optional;
 @Allowed(Role.BRAND_ADMIN)
 public class CountingReachedOwners {
     private final UnitOfWork unitOfWork;
-    private final ReadModelQueries readModelQueries;
     private final OwnerInboxRepository ownerInboxRepository;
     private final RecallQueries recallQueries;
 
     @Inject
     CountingReachedOwners(
-            UnitOfWork unitOfWork,
-            ReadModelQueries readModelQueries,
-            OwnerInboxRepository ownerInboxRepository,
-            RecallQueries recallQueries) {
+            UnitOfWork unitOfWork, OwnerInboxRepository ownerInboxRepository, RecallQueries recallQueries) {
         this.unitOfWork = unitOfWork;
-        this.readModelQueries = readModelQueries;
         this.ownerInboxRepository = ownerInboxRepository;
         this.recallQueries = recallQueries;
     }
 
     /** Empty unless the recall is in force. */
     public Optional<RecallReach> count(long recall) {
-        return unitOfWork.inTransaction(() -> recallQueries
-                .coverageOf(readModelQueries, recall)
-                .map(coverage -> ownerInboxRepository.reach(coverage)));
+        return unitOfWork.inTransaction(
+                () -> recallQueries.coverageOf(recall).map(coverage -> ownerInboxRepository.reach(coverage)));
     }
 }

@@ -106,7 +106,7 @@ class OwnerNotifications implements Subscriber {
     }
 
     private void tellOfRecalls(long blockTime) {
-        for (RecallCoverage recall : recallQueries.coverages(readModelQueries, flag -> flag.blockTime() == blockTime)) {
+        for (RecallCoverage recall : recallQueries.coverages(flag -> flag.blockTime() == blockTime)) {
             sending.add(
                     Topic.of(recall),
                     ownerContactRepository.audienceOfBatches(recall.items()).stream()

@@ -14,20 +14,18 @@ public class DueRoutes implements Chore {
 
     private final WorkRunner runner;
     private final Clock clock;
-    private final RouteQueries routeQueries;
     private final RouteRepository routeRepository;
 
     @Inject
-    DueRoutes(WorkRunner runner, Clock clock, RouteQueries routeQueries, RouteRepository routeRepository) {
+    DueRoutes(WorkRunner runner, Clock clock, RouteRepository routeRepository) {
         this.runner = runner;
         this.clock = clock;
-        this.routeQueries = routeQueries;
         this.routeRepository = routeRepository;
     }
 
     /** Lets the route run after the commit. */
     public void wake(String routeId) {
-        routeQueries.setDue(clock.millis(), routeId);
+        routeRepository.setDue(routeId, clock.millis());
         runner.wakeAfterCommit(WorkKind.ROUTES);
     }
 

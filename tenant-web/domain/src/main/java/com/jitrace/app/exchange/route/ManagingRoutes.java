@@ -22,7 +22,6 @@ import java.util.function.Supplier;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ManagingRoutes {
-    public static final int RECEIPTS_LISTED_MAX = 50;
 
     private static final Duration FAILURE_IS_TASK_FOR = Duration.ofDays(30);
 
@@ -68,11 +67,6 @@ public class ManagingRoutes {
 
     public Optional<Route> find(String id) {
         return asAdministrator(() -> routeRepository.find(id));
-    }
-
-    /** The newest first. */
-    public List<RouteReceipt> receipts(String routeId, boolean failedOnly, int offset) {
-        return asAdministrator(() -> routeReceiptRepository.ofRoute(routeId, failedOnly, offset));
     }
 
     /** Where the other system finds the route: a folder below the data folder, a path of this site, or its own address. */
@@ -146,6 +140,7 @@ public class ManagingRoutes {
         return unitOfWork.inDatabaseOf(team.leader().organisation(), work);
     }
 
+    /** The newest first. */
     public ListRows<RouteReceipt> receipts(String routeId, boolean failedOnly, ListQuery query) {
 
         return asAdministrator(() -> routeReceiptRepository.pageIds(routeId, query, failedOnly))

@@ -25,7 +25,7 @@ public class RouteKeys {
     private final GrantorQueries grantorQueries;
     private final CurrentUser user;
     private final Databases databases;
-    private final RouteQueries routeQueries;
+    private final RouteRepository routeRepository;
 
     @Inject
     RouteKeys(
@@ -34,13 +34,13 @@ public class RouteKeys {
             GrantorQueries grantorQueries,
             CurrentUser user,
             Databases databases,
-            RouteQueries routeQueries) {
+            RouteRepository routeRepository) {
         this.keys = keys;
         this.holders = holders;
         this.grantorQueries = grantorQueries;
         this.user = user;
         this.databases = databases;
-        this.routeQueries = routeQueries;
+        this.routeRepository = routeRepository;
     }
 
     /** Makes the key's holder the user of this request context. */
@@ -55,7 +55,7 @@ public class RouteKeys {
         }
         if (!key.equals(route.key())) {
             databases.inTransaction(organisation, () -> {
-                routeQueries.replaceKey(key, route.id(), route.key());
+                routeRepository.replaceKey(route.id(), route.key(), key);
                 return true;
             });
         }

@@ -18,6 +18,8 @@ import org.hibernate.Session;
 @Dependent
 class RouteReceiptRepository {
 
+    private static final int ROWS_MAX = 50;
+
     private final Session session;
 
     @Inject
@@ -26,15 +28,11 @@ class RouteReceiptRepository {
     }
 
     Optional<RouteReceipt> find(String id) {
-        return list(Sql.of("id = ?", Sql.ascii(id)), 0).stream().findFirst();
+        return newest(Sql.of("id = ?", Sql.ascii(id))).stream().findFirst();
     }
 
-    private List<RouteReceipt> list(Sql condition, int offset) {
-        return where(Sql.of(
-                "? ORDER BY changed_at DESC, id DESC LIMIT ? OFFSET ?",
-                condition,
-                ManagingRoutes.RECEIPTS_LISTED_MAX,
-                offset));
+    private List<RouteReceipt> newest(Sql condition) {
+        return where(Sql.of("? ORDER BY changed_at DESC, id DESC LIMIT ?", condition, ROWS_MAX));
     }
 
     private List<RouteReceipt> where(Sql conditionAndOrder) {
@@ -94,10 +92,6 @@ class RouteReceiptRepository {
                 .execute(session);
     }
 
-    List<RouteReceipt> ofRoute(String routeId, boolean failedOnly, int offset) {
-        return list(Sql.of("route_id = ?", Sql.ascii(routeId)).andIf(failedOnly, "state = 'FAILED'"), offset);
-    }
-
     ListRows<String> pageIds(String routeId, ListQuery query, boolean failedOnly) {
         SqlList list = new SqlList(
                         "id",
@@ -125,13 +119,13 @@ class RouteReceiptRepository {
     }
 
     List<RouteReceipt> inState(String routeId, DocumentOutcome.State state) {
-        return list(Sql.of("route_id = ? AND state = ?", routeId, state.name()), 0);
+        return newest(Sql.of("route_id = ? AND state = ?", routeId, state.name()));
     }
 
     /** Some of each kind, so that many of one do not hide the others. */
     List<RouteReceipt> unsettled(String routeId) {
         return Stream.of("state IN ('QUEUED', 'PENDING')", "state = 'WAITING'", "state = 'FAILED' AND capture <> ''")
-                .flatMap(condition -> list(Sql.of("route_id = ? AND " + condition, routeId), 0).stream())
+                .flatMap(condition -> newest(Sql.of("route_id = ? AND " + condition, routeId)).stream())
                 .toList();
     }
 }

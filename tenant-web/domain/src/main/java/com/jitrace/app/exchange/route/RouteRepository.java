@@ -165,4 +165,13 @@ public class RouteRepository {
                 .stream()
                 .findFirst();
     }
+
+    void setDue(String routeId, long now) {
+        Sql.of("UPDATE route SET due_at = ? WHERE id = ?", now, routeId).execute(session);
+    }
+
+    void replaceKey(String routeId, String oldKey, String newKey) {
+        Sql.of("UPDATE route SET key_id = ? WHERE id = ? AND key_id = ?", newKey, routeId, oldKey)
+                .execute(session);
+    }
 }

@@ -16,7 +16,6 @@ import java.util.Optional;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ListingWebhooks {
-    public static final int MESSAGES_MAX = 50;
 
     /** @param failed the number of messages that were given up */
     public record Listed(Webhook webhook, long pending, long failed) {}
@@ -64,13 +63,6 @@ public class ListingWebhooks {
     }
 
     /** Newest first. */
-    public List<LoggedMessage> log(String id, Optional<LoggedMessage.State> state, int offset) {
-
-        return databases.inTransaction(
-                team.leader().organisation(),
-                () -> webhookMessageRepository.log(id, states(state), offset, MESSAGES_MAX));
-    }
-
     public ListRows<LoggedMessage> log(String id, Optional<LoggedMessage.State> state, ListQuery query) {
         OrganisationId own = team.leader().organisation();
         return databases

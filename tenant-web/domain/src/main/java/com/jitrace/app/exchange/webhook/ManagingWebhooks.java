@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.event.DomainEventRepository;
+import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.outbound.OutboundGuard;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,7 +33,7 @@ public class ManagingWebhooks {
     private final WebhookChanges changes;
     private final MessageQueue queue;
     private final OutboundGuard guard;
-    private final DomainEventRepository domainEventRepository;
+    private final EventLog eventLog;
     private final ChatRepository chatRepository;
     private final Clock clock;
     private final WebhookRepository webhookRepository;
@@ -44,7 +44,7 @@ public class ManagingWebhooks {
             WebhookChanges changes,
             MessageQueue queue,
             OutboundGuard guard,
-            DomainEventRepository domainEventRepository,
+            EventLog eventLog,
             ChatRepository chatRepository,
             Clock clock,
             WebhookRepository webhookRepository,
@@ -52,7 +52,7 @@ public class ManagingWebhooks {
         this.changes = changes;
         this.queue = queue;
         this.guard = guard;
-        this.domainEventRepository = domainEventRepository;
+        this.eventLog = eventLog;
         this.chatRepository = chatRepository;
         this.clock = clock;
         this.webhookRepository = webhookRepository;
@@ -66,7 +66,7 @@ public class ManagingWebhooks {
         if (fault.isPresent()) {
             return fault.get();
         }
-        long afterEvent = domainEventRepository.lastNumber(admin.organisation());
+        long afterEvent = eventLog.lastNumber(admin.organisation());
         return changes.add(admin, form, grantor -> queue.open(grantor, Webhook.Source.EVENTS, form, afterEvent))
                 .<Outcome>map(opened -> new Added(opened.id(), opened.secret()))
                 .orElse(new NotSaved("", "webhook.too-many"));

@@ -116,11 +116,6 @@ class WebhookMessageRepository {
                 .number(session);
     }
 
-    /** Newest first. */
-    List<LoggedMessage> log(String webhook, List<LoggedMessage.State> states, int offset, int rowsMax) {
-        return logged(Sql.of("? ORDER BY number DESC LIMIT ? OFFSET ?", inStates(webhook, states), rowsMax, offset));
-    }
-
     List<LoggedMessage> findInOrder(List<String> numbers) {
         return logged(SqlList.inOrder("number", numbers));
     }

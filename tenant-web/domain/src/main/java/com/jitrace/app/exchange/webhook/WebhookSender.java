@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.background.BackgroundWork;
 import com.jitrace.app.organisation.background.NextTurn;
 import com.jitrace.app.organisation.background.Turn;
 import com.jitrace.app.organisation.background.WorkKind;
-import com.jitrace.app.organisation.event.DomainEventRepository;
+import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -27,7 +27,7 @@ class WebhookSender implements BackgroundWork {
 
     private final Set<String> running = ConcurrentHashMap.newKeySet();
     private final Databases databases;
-    private final DomainEventRepository domainEventRepository;
+    private final EventLog eventLog;
     private final WebhookRights rights;
     private final SendingMessages sending;
     private final Clock clock;
@@ -39,7 +39,7 @@ class WebhookSender implements BackgroundWork {
     @Inject
     WebhookSender(
             Databases databases,
-            DomainEventRepository domainEventRepository,
+            EventLog eventLog,
             WebhookRights rights,
             SendingMessages sending,
             Clock clock,
@@ -48,7 +48,7 @@ class WebhookSender implements BackgroundWork {
             WebhookMessageRepository webhookMessageRepository,
             WebhookRepository webhookRepository) {
         this.databases = databases;
-        this.domainEventRepository = domainEventRepository;
+        this.eventLog = eventLog;
         this.rights = rights;
         this.sending = sending;
         this.clock = clock;
@@ -101,8 +101,7 @@ class WebhookSender implements BackgroundWork {
     }
 
     private void collect(OrganisationId organisation, Webhook webhook) {
-        List<StoredEvent> events =
-                domainEventRepository.after(organisation, webhook.eventNumber(), Set.of(), EVENTS_PER_STEP_MAX);
+        List<StoredEvent> events = eventLog.after(organisation, webhook.eventNumber(), Set.of(), EVENTS_PER_STEP_MAX);
         List<NewMessage> messages = events.stream()
                 .filter(event -> webhook.wants(event.type()))
                 .map(NewMessage::of)

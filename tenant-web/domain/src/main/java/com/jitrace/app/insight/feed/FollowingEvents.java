@@ -3,7 +3,7 @@ package com.jitrace.app.insight.feed;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.DomainEventRepository;
+import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.event.StoredEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -14,17 +14,17 @@ import java.util.Set;
 @ApplicationScoped
 @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
 public class FollowingEvents {
-    private final DomainEventRepository domainEventRepository;
+    private final EventLog eventLog;
     private final CurrentUser user;
 
     @Inject
-    FollowingEvents(DomainEventRepository domainEventRepository, CurrentUser user) {
-        this.domainEventRepository = domainEventRepository;
+    FollowingEvents(EventLog eventLog, CurrentUser user) {
+        this.eventLog = eventLog;
         this.user = user;
     }
 
     /** The events after this number, oldest first; of all types if none is named. */
     public List<StoredEvent> list(long number, Set<String> types, int rowsMax) {
-        return domainEventRepository.after(user.required().organisation(), number, types, rowsMax);
+        return eventLog.after(user.required().organisation(), number, types, rowsMax);
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** What the control database holds around accounts: their organisations, factors and grants. */
 @Dependent
 class AccountQueries {
 

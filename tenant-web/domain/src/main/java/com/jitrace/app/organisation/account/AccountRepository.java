@@ -142,4 +142,11 @@ class AccountRepository {
                         recent)
                 .list(session, Sponsors.Sponsorship.class);
     }
+
+    /** Deletes its factors, sessions, mailbox, password links and the grants of its identity provider. */
+    void deletePersonalRows(String accountId) {
+        for (String table : List.of("factor", "kept_session", "mailbox", "password_link", "provider_grant")) {
+            Sql.of("DELETE FROM " + table + " WHERE account_id = ?", accountId).execute(session);
+        }
+    }
 }

@@ -194,12 +194,10 @@ public class Accounts {
     void erase(Account account) {
         invitationRepository.deleteOfLogin(account.organisationId(), account.login());
         account.close(clock.millis());
-        for (String table : List.of("factor", "kept_session", "mailbox", "password_link", "provider_grant")) {
-            invitationRepository.deleteRowsOfAccount(table, account.id());
-        }
+        accountRepository.deletePersonalRows(account.id());
         // the row of a revoked key keeps its passport grants ended, which otherwise outlive the organisation
         apiKeyRepository.deleteUnrevoked(account.id());
-        invitationRepository.eraseKeyLabels(account.id());
+        apiKeyRepository.eraseLabels(account.id());
     }
 
     /** Drops the cached permissions of a changed account. Other web nodes notice the change within two seconds. */

@@ -1,9 +1,9 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
@@ -35,11 +35,11 @@ class ApiKeyRepository {
     }
 
     Optional<ApiKey> lockAmong(List<ApiKey> among, String id) {
-        session.clear(); // the row is read again under the lock
+
         return among.stream()
                 .filter(key -> key.id().equals(id))
                 .findFirst()
-                .map(key -> session.find(ApiKey.class, key.hash(), LockModeType.PESSIMISTIC_WRITE));
+                .flatMap(key -> RowLocks.lock(session, ApiKey.class, key.hash()));
     }
 
     List<ApiKey> ofAccounts(List<String> owners) {
@@ -81,5 +81,9 @@ class ApiKeyRepository {
     Optional<String> successorOf(String id) {
         return Sql.of("SELECT successor FROM api_key WHERE id = ? AND successor <> ''", id)
                 .first(session, row -> row.getString("successor"));
+    }
+
+    void eraseLabels(String accountId) {
+        Sql.of("UPDATE api_key SET label = '' WHERE account_id = ?", accountId).execute(session);
     }
 }

@@ -1,13 +1,13 @@
 package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.LockMode;
 import org.hibernate.Session;
 
 /** Reads and writes the table {@code invitation} in the open database. */
@@ -33,14 +33,6 @@ class InvitationRepository {
     void deleteOfLogin(String organisationId, String login) {
         Sql.of("DELETE FROM invitation WHERE organisation_id = ? AND login = ?", organisationId, login)
                 .execute(session);
-    }
-
-    void deleteRowsOfAccount(String table, String accountId) {
-        Sql.of("DELETE FROM " + table + " WHERE account_id = ?", accountId).execute(session);
-    }
-
-    void eraseKeyLabels(String accountId) {
-        Sql.of("UPDATE api_key SET label = '' WHERE account_id = ?", accountId).execute(session);
     }
 
     void insert(Invitation invitation) {
@@ -73,12 +65,10 @@ class InvitationRepository {
                 .list();
     }
 
+    /** It has its current values afterwards. */
     void lock(Invitation invitation) {
-        session.lock(invitation, LockMode.PESSIMISTIC_WRITE);
-    }
-
-    void refresh(Invitation invitation) {
-        session.refresh(invitation);
+        RowLocks.lock(session, Invitation.class, session.getIdentifier(invitation))
+                .orElseThrow();
     }
 
     void flush() {

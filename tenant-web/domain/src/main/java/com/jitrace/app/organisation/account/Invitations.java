@@ -226,7 +226,7 @@ public class Invitations {
 
     private SignedIn join(Invitation invitation, String passwordHash) {
         invitationRepository.lock(invitation);
-        invitationRepository.refresh(invitation);
+
         if (!invitation.openAt(clock.millis())) {
             throw new NotAllowed("this invitation was used just now");
         }

@@ -34,6 +34,7 @@ class Dispatcher implements BackgroundWork, Chore {
     private final Clock clock;
     private final WorkRunner runner;
     private final EventCursorRepository eventCursorRepository;
+    private final EventLog eventLog;
 
     @Inject
     Dispatcher(
@@ -43,7 +44,8 @@ class Dispatcher implements BackgroundWork, Chore {
             WebNode node,
             Clock clock,
             WorkRunner runner,
-            EventCursorRepository eventCursorRepository) {
+            EventCursorRepository eventCursorRepository,
+            EventLog eventLog) {
         this.databases = databases;
         this.domainEventRepository = domainEventRepository;
         this.subscribers = subscribers;
@@ -51,6 +53,7 @@ class Dispatcher implements BackgroundWork, Chore {
         this.clock = clock;
         this.runner = runner;
         this.eventCursorRepository = eventCursorRepository;
+        this.eventLog = eventLog;
     }
 
     @Override
@@ -72,7 +75,7 @@ class Dispatcher implements BackgroundWork, Chore {
     public NextTurn takeTurn(Turn turn) {
         OrganisationId organisation = turn.organisation();
         if (databases.readOnly(organisation, domainEventRepository::hasNewEvents)) {
-            domainEventRepository.numberNewEvents(organisation);
+            eventLog.numberNewEvents(organisation);
         }
         boolean more = false;
         for (Subscriber subscriber : databases.readOnly(organisation, () -> subscribers.due(clock.millis()))) {

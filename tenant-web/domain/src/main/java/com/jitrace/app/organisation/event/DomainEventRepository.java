@@ -1,15 +1,11 @@
 package com.jitrace.app.organisation.event;
 
-import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,74 +15,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.hibernate.Session;
 
-/** Numbers, reads and forgets the events of an organisation. Call it outside transactions. */
-@ApplicationScoped
-public class DomainEventRepository {
+/** The events in the open database, and their counters. */
+@Dependent
+class DomainEventRepository {
 
-    static final Duration KEPT = Duration.ofDays(90);
-
-    private static final int ROWS_PER_TRANSACTION_MAX = 1_000;
-
-    private final Databases databases;
-    private final Clock clock;
     private final Session session;
     private final EventCursorRepository eventCursorRepository;
 
     @Inject
-    DomainEventRepository(
-            Databases databases, Clock clock, Session session, EventCursorRepository eventCursorRepository) {
-        this.databases = databases;
-        this.clock = clock;
+    DomainEventRepository(Session session, EventCursorRepository eventCursorRepository) {
         this.session = session;
         this.eventCursorRepository = eventCursorRepository;
     }
 
-    /**
-     * The events for programs after this number, oldest first. No event appears later with a smaller number.
-     *
-     * @param types empty for all
-     */
-    public List<StoredEvent> after(OrganisationId organisation, long number, Set<String> types, int rowsMax) {
-        numberNewEvents(organisation);
-        Sql wanted = Sql.of("number > ? AND type NOT LIKE ?", number, DomainEvent.PRIVATE + "%")
-                .andIf(
-                        !types.isEmpty(),
-                        "type IN (?)",
-                        types.stream().map(Sql::ascii).toList());
-        return databases.inTransaction(
-                organisation,
-                () -> Sql.of("SELECT * FROM domain_event WHERE ? ORDER BY number LIMIT ?", wanted, rowsMax)
-                        .list(session, DomainEventRepository::read));
-    }
-
-    /** The number after which a new reader gets only what happens from now on. */
-    public long lastNumber(OrganisationId organisation) {
-        numberNewEvents(organisation);
-        return databases.inTransaction(organisation, () -> EventCounter.NUMBERS.lock(this));
-    }
-
-    /** Gives the following events numbers above this one. */
-    public void skipTo(OrganisationId organisation, long number) {
-        databases.inTransaction(organisation, () -> {
-            setCounter(EventCounter.NUMBERS, Math.max(number, EventCounter.NUMBERS.lock(this)));
-            return true;
-        });
-    }
-
-    /** Numbers what is committed. Publishers do not wait for this lock, so a long projection holds up no request. */
-    void numberNewEvents(OrganisationId organisation) {
-        int numbered;
-        do {
-            numbered = databases.inTransaction(organisation, this::numberSome);
-        } while (numbered == ROWS_PER_TRANSACTION_MAX);
-    }
-
-    private int numberSome() {
+    /** Numbers the oldest events that have no number, and returns how many. */
+    int numberSome(int rowsMax) {
         // the lock comes before any other read, so that the list is newer than the last numbering
-        long last = EventCounter.NUMBERS.lock(this);
-        List<Long> ids = Sql.of(
-                        "SELECT id FROM domain_event WHERE number IS NULL ORDER BY id LIMIT ?",
-                        ROWS_PER_TRANSACTION_MAX)
+        long last = lockCounter(EventCounter.NUMBERS);
+        List<Long> ids = Sql.of("SELECT id FROM domain_event WHERE number IS NULL ORDER BY id LIMIT ?", rowsMax)
                 .list(session, row -> row.getLong("id"));
         if (!ids.isEmpty()) {
             long shift = last + 1 - ids.getFirst();
@@ -98,19 +44,11 @@ public class DomainEventRepository {
         return ids.size();
     }
 
-    /** Deletes the events that are older than {@link #KEPT}; retries of them end too. */
-    void forgetOldEvents(OrganisationId organisation) {
-        long before = clock.millis() - KEPT.toMillis();
-        int forgotten;
-        do {
-            forgotten = databases.inTransaction(organisation, () -> forgetSome(before));
-        } while (forgotten == ROWS_PER_TRANSACTION_MAX);
-    }
-
-    private int forgetSome(long before) {
+    /** Deletes old events with their retries, and returns how many. */
+    int deleteSomeBefore(long before, int rowsMax) {
         List<Long> numbers = Sql.of(
                         "SELECT number FROM (SELECT number, happened_at FROM domain_event WHERE number IS NOT NULL ORDER BY number LIMIT ?) oldest WHERE happened_at < ?",
-                        ROWS_PER_TRANSACTION_MAX,
+                        rowsMax,
                         before)
                 .list(session, row -> row.getLong("number"));
         if (!numbers.isEmpty()) {
@@ -153,11 +91,6 @@ public class DomainEventRepository {
         return names;
     }
 
-    long lockCounter(int id) {
-        return Sql.of("SELECT reached FROM event_counter WHERE id = ? FOR UPDATE", id)
-                .number(session);
-    }
-
     void insertAll(List<? extends DomainEvent> events, long now) {
         Sql.insert(
                 session,
@@ -168,27 +101,13 @@ public class DomainEventRepository {
                 " ON DUPLICATE KEY UPDATE id = id");
     }
 
-    Optional<Long> nextExpiryAt(long startedAt, Duration notAfterStart, Duration lateBy) {
-        return Sql.of("SELECT happened_at FROM domain_event WHERE number IS NOT NULL ORDER BY number LIMIT 1")
-                .list(
-                        session,
-                        row -> Math.max(
-                                startedAt + notAfterStart.toMillis(),
-                                row.getLong("happened_at")
-                                        + DomainEventRepository.KEPT
-                                                .plus(lateBy)
-                                                .toMillis()))
-                .stream()
-                .findFirst();
-    }
-
-    long nextDueAt(List<Subscriber> all, List<String> map) {
+    long nextDueAt(List<Subscriber> all) {
         return Sql.of(
                         "SELECT IF(EXISTS (SELECT 1 FROM domain_event WHERE number IS NULL) OR EXISTS (?),"
                                 + " 0, (SELECT COALESCE(MIN(retry_at), ?) FROM event_retry WHERE subscriber IN (?)))",
                         newEvents(all, eventCursorRepository.cursors()),
                         Chore.NEVER,
-                        map)
+                        all.stream().map(Subscriber::name).toList())
                 .number(session);
     }
 
@@ -236,5 +155,32 @@ public class DomainEventRepository {
         return Sql.of(
                 "SELECT type, number FROM domain_event FORCE INDEX (domain_event_type) WHERE ?",
                 Sql.joined(" OR ", ranges));
+    }
+
+    /** Its newest value; the row stays locked until the transaction ends. */
+    long lockCounter(EventCounter counter) {
+        return Sql.of("SELECT reached FROM event_counter WHERE id = ? FOR UPDATE", counter.id)
+                .number(session);
+    }
+
+    /**
+     * Without the private ones.
+     *
+     * @param types empty for all
+     */
+    List<StoredEvent> after(long number, Set<String> types, int rowsMax) {
+        Sql wanted = Sql.of("number > ? AND type NOT LIKE ?", number, DomainEvent.PRIVATE + "%")
+                .andIf(
+                        !types.isEmpty(),
+                        "type IN (?)",
+                        types.stream().map(Sql::ascii).toList());
+        return Sql.of("SELECT * FROM domain_event WHERE ? ORDER BY number LIMIT ?", wanted, rowsMax)
+                .list(session, DomainEventRepository::read);
+    }
+
+    /** When the first of the numbered events happened. */
+    Optional<Long> oldestTime() {
+        return Sql.of("SELECT happened_at FROM domain_event WHERE number IS NOT NULL ORDER BY number LIMIT 1")
+                .first(session, row -> row.getLong("happened_at"));
     }
 }

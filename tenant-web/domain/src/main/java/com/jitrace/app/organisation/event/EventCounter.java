@@ -13,9 +13,4 @@ enum EventCounter {
     EventCounter(int id) {
         this.id = id;
     }
-
-    /** Its newest value; the row stays locked until the transaction ends. */
-    long lock(DomainEventRepository domainEventRepository) {
-        return domainEventRepository.lockCounter(id);
-    }
 }

@@ -17,22 +17,27 @@ class ForgettingChore implements Chore {
 
     private final DomainEventRepository domainEventRepository;
     private final long startedAt;
+    private final EventLog eventLog;
 
     @Inject
-    ForgettingChore(DomainEventRepository domainEventRepository, Clock clock) {
+    ForgettingChore(DomainEventRepository domainEventRepository, Clock clock, EventLog eventLog) {
         this.domainEventRepository = domainEventRepository;
         this.startedAt = clock.millis();
+        this.eventLog = eventLog;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
         return look -> domainEventRepository
-                .nextExpiryAt(startedAt, NOT_AFTER_START, LATE_BY)
+                .oldestTime()
+                .map(oldest -> Math.max(
+                        startedAt + NOT_AFTER_START.toMillis(),
+                        oldest + EventLog.KEPT.plus(LATE_BY).toMillis()))
                 .orElse(NEVER);
     }
 
     @Override
     public void run(OrganisationId organisation) {
-        domainEventRepository.forgetOldEvents(organisation);
+        eventLog.forgetOldEvents(organisation);
     }
 }

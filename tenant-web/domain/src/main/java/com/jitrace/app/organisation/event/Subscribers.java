@@ -51,7 +51,6 @@ class Subscribers {
 
     /** When the first has work; 0 while there are new events. */
     long dueAt() {
-        return domainEventRepository.nextDueAt(
-                all(), all().stream().map(Subscriber::name).toList());
+        return domainEventRepository.nextDueAt(all());
     }
 }

@@ -37,7 +37,6 @@ public class Assurances {
 
     private final Databases databases;
     private final Clock clock;
-    private final FactorRepository factorRepository;
     private final UserSessionRepository userSessionRepository;
     private final FactorQueries factorQueries;
 
@@ -45,12 +44,10 @@ public class Assurances {
     Assurances(
             Databases databases,
             Clock clock,
-            FactorRepository factorRepository,
             UserSessionRepository userSessionRepository,
             FactorQueries factorQueries) {
         this.databases = databases;
         this.clock = clock;
-        this.factorRepository = factorRepository;
         this.userSessionRepository = userSessionRepository;
         this.factorQueries = factorQueries;
     }
@@ -88,7 +85,7 @@ public class Assurances {
     /** A second factor was shown in this session just now. */
     public void confirm(String sessionHash) {
         databases.inControlTransaction(() -> {
-            factorRepository.confirmSession(clock.millis(), sessionHash);
+            userSessionRepository.confirm(sessionHash, clock.millis());
             return true;
         });
         known.invalidate(sessionHash);

@@ -4,7 +4,6 @@ import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
@@ -22,15 +21,11 @@ class FactorRepository {
 
     /** Locks them, so that a code that is sent twice at once counts once. */
     List<Factor> ofAccount(String accountId) {
-        return session.createQuery("from Factor f where f.accountId = :account order by f.kind, f.label", Factor.class)
-                .setParameter("account", accountId)
-                .setLockMode(LockModeType.PESSIMISTIC_WRITE)
-                .list();
-    }
-
-    void confirmSession(long now, String sessionHash) {
-        Sql.of("UPDATE kept_session SET confirmed_at = ? WHERE secret_hash = ?", now, sessionHash)
-                .execute(session);
+        return RowLocks.lockAll(
+                session,
+                Factor.class,
+                session.createQuery("from Factor f where f.accountId = :account order by f.kind, f.label", Factor.class)
+                        .setParameter("account", accountId));
     }
 
     void delete(Factor factor) {
@@ -49,14 +44,14 @@ class FactorRepository {
         return RowLocks.lock(session, Factor.class, id);
     }
 
-    List<String> protectedAccounts(String own) {
+    List<String> protectedAccounts(String organisationId) {
         return Sql.of(
                         "SELECT DISTINCT a.id FROM account a JOIN factor f ON f.account_id = a.id WHERE a.organisation_id = ?",
-                        own)
+                        organisationId)
                 .texts(session);
     }
 
-    void setRequired(boolean required, String organisationId) {
+    void setRequired(String organisationId, boolean required) {
         Sql.of("UPDATE organisation SET requires_factor = ? WHERE id = ?", required ? 1 : 0, organisationId)
                 .execute(session);
     }

@@ -56,7 +56,7 @@ public class RequiringFactors {
             return false;
         }
         databases.inControlTransaction(() -> {
-            factorRepository.setRequired(required, admin.organisationId());
+            factorRepository.setRequired(admin.organisationId(), required);
             return true;
         });
         log.record(admin, required ? SecurityEvent.Kind.FACTOR_REQUIRED : SecurityEvent.Kind.FACTOR_OPTIONAL, "");

@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.Chore;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
@@ -30,8 +29,7 @@ public class JobRepository {
 
     /** The locked row, if it is still at this start of the job. */
     Optional<Job> lockOfRun(Job run) {
-        return Optional.ofNullable(session.find(Job.class, run.id(), LockModeType.PESSIMISTIC_WRITE))
-                .filter(stored -> stored.isStartOf(run));
+        return lock(run.id()).filter(stored -> stored.isStartOf(run));
     }
 
     public Optional<Job> lock(String id) {

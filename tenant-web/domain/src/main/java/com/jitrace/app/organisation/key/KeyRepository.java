@@ -25,7 +25,7 @@ public class KeyRepository {
                 .list();
     }
 
-    /** The parties as which the organisation of this session can sign. */
+    /** The parties as which the organisation of the open database can sign. */
     public Set<String> parties() {
         return Set.copyOf(Sql.of("SELECT party_id FROM party_key").texts(session));
     }
@@ -42,8 +42,8 @@ public class KeyRepository {
         return Optional.ofNullable(session.find(OrganisationKey.class, id));
     }
 
-    void setWrappedKey(byte[] wrap) {
-        Sql.of("UPDATE organisation_key SET wrapped = ? WHERE id = ?", wrap, OrganisationKey.ONLY)
+    void setWrappedKey(byte[] wrapped) {
+        Sql.of("UPDATE organisation_key SET wrapped = ? WHERE id = ?", wrapped, OrganisationKey.ONLY)
                 .execute(session);
     }
 

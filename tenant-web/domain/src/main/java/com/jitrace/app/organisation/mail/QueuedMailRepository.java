@@ -1,13 +1,14 @@
 package com.jitrace.app.organisation.mail;
 
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
+import org.hibernate.query.SelectionQuery;
 
 /** Reads and writes the table {@code queued_mail} in the open database. */
 @Dependent
@@ -49,14 +50,13 @@ public class QueuedMailRepository {
     }
 
     Optional<QueuedMail> firstDue(QueuedMail.State state, long now) {
-        return session.createQuery(
+        SelectionQuery<QueuedMail> first = session.createQuery(
                         "from QueuedMail m where m.state = :state and m.dueAt <= :now order by m.dueAt",
                         QueuedMail.class)
                 .setParameter("state", state)
                 .setParameter("now", now)
-                .setMaxResults(1)
-                .setLockMode(LockModeType.PESSIMISTIC_WRITE)
-                .uniqueResultOptional();
+                .setMaxResults(1);
+        return RowLocks.lockAll(session, QueuedMail.class, first).stream().findFirst();
     }
 
     List<QueuedMail> heldFor(String address, String organisationId) {

@@ -8,7 +8,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Compares a sign-in with the account's earlier ones in the security log. */
 @Dependent
 class NotificationQueries {
     private static final int SIGN_INS_COMPARED_MAX = 200;

@@ -37,9 +37,9 @@ public class NotificationRepository {
         return Sql.of("SELECT EXISTS (SELECT 1 FROM notice WHERE to_mail = 1)").number(session) == 1;
     }
 
-    List<Notification> toMail(int roundRowsMax) {
+    List<Notification> toMail(int rowsMax) {
         return session.createQuery("from Notification n where n.toMail = 1 order by n.id", Notification.class)
-                .setMaxResults(roundRowsMax)
+                .setMaxResults(rowsMax)
                 .list();
     }
 

@@ -43,4 +43,9 @@ public class UserSessionRepository {
     void delete(KeptSession kept) {
         session.remove(kept);
     }
+
+    public void confirm(String sessionHash, long now) {
+        Sql.of("UPDATE kept_session SET confirmed_at = ? WHERE secret_hash = ?", now, sessionHash)
+                .execute(session);
+    }
 }

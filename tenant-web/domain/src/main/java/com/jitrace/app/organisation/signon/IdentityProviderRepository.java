@@ -95,7 +95,7 @@ class IdentityProviderRepository {
                 .execute(session);
     }
 
-    void setToken(String sealed, String accountId) {
+    void setToken(String accountId, String sealed) {
         Sql.of("UPDATE provider_grant SET sealed_token = ? WHERE account_id = ?", sealed, accountId)
                 .execute(session);
     }

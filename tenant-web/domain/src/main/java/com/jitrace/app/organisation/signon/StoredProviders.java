@@ -122,7 +122,7 @@ class StoredProviders implements LastingAccess {
 
     void keepToken(String accountId, String refreshToken) {
         databases.inControlTransaction(() -> {
-            identityProviderRepository.setToken(sealing.seal(TOKEN, accountId, refreshToken), accountId);
+            identityProviderRepository.setToken(accountId, sealing.seal(TOKEN, accountId, refreshToken));
             return true;
         });
     }

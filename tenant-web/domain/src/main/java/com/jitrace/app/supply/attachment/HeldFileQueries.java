@@ -3,7 +3,6 @@ package com.jitrace.app.supply.attachment;
 import com.jitrace.app.goods.context.FileFacts;
 import com.jitrace.app.goods.media.MediaCleanupRepository;
 import com.jitrace.app.goods.media.MediaFile;
-import com.jitrace.app.supply.part.PartChainQueries;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.Run;
@@ -15,28 +14,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Reads the files that a brand holds for its items, in its open database. The caller has checked who may know. */
 @ApplicationScoped
 public class HeldFileQueries implements FileFacts {
-    private final Session session;
     private final MediaCleanupRepository mediaCleanupRepository;
     private final AttachmentRepository attachmentRepository;
-    private final PartChainQueries partChainQueries;
     private final PartRepository partRepository;
 
     @Inject
     public HeldFileQueries(
-            Session session,
             MediaCleanupRepository mediaCleanupRepository,
             AttachmentRepository attachmentRepository,
-            PartChainQueries partChainQueries,
             PartRepository partRepository) {
-        this.session = session;
         this.mediaCleanupRepository = mediaCleanupRepository;
         this.attachmentRepository = attachmentRepository;
-        this.partChainQueries = partChainQueries;
         this.partRepository = partRepository;
     }
 
@@ -95,7 +87,7 @@ public class HeldFileQueries implements FileFacts {
 
     List<StoredRecord> records(String ref, Run.Span items) {
         return partRepository.records(ref, items.first(), items.last()).stream()
-                .filter(record -> !partChainQueries.refused(record))
+                .filter(record -> !partRepository.isRefused(record))
                 .toList();
     }
 

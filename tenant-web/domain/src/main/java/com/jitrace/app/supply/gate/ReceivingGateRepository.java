@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.gate;
 
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
@@ -21,9 +21,10 @@ public class ReceivingGateRepository {
 
     /** Locks all gates until this transaction ends, so that no two decide about one part at once. It must come before the first plain read. */
     public void lockAll() {
-        session.createQuery("from ReceivingGate g order by g.id", ReceivingGate.class)
-                .setLockMode(LockModeType.PESSIMISTIC_WRITE)
-                .list();
+        RowLocks.lockAll(
+                session,
+                ReceivingGate.class,
+                session.createQuery("from ReceivingGate g order by g.id", ReceivingGate.class));
     }
 
     public void insert(ReceivingGate receivingGate) {

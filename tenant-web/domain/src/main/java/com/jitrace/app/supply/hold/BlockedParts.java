@@ -2,6 +2,7 @@ package com.jitrace.app.supply.hold;
 
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.PartQueries;
@@ -26,19 +27,19 @@ public final class BlockedParts {
     private final Map<String, LotDays> lotDays = new HashMap<>();
     private final List<RecallFlag> recalls;
     private final PartQueries partQueries;
-    private final HoldQueries holdQueries;
+    private final LotRepository lotRepository;
     private final PartHoldRepository partHoldRepository;
     private final UnitRepository unitRepository;
     private final Map<String, List<PartHold.Target>> holds = new HashMap<>();
 
     public BlockedParts(
             PartQueries partQueries,
-            HoldQueries holdQueries,
+            LotRepository lotRepository,
             PartHoldRepository partHoldRepository,
             UnitRepository unitRepository,
             ReadModelQueries readModelQueries) {
         this.partQueries = partQueries;
-        this.holdQueries = holdQueries;
+        this.lotRepository = lotRepository;
         this.partHoldRepository = partHoldRepository;
         this.unitRepository = unitRepository;
 
@@ -68,7 +69,10 @@ public final class BlockedParts {
         }
         LotDays days = lotDays.computeIfAbsent(
                 lot,
-                id -> holdQueries.findProductionLot(id).map(ProductionLot::days).orElse(LotDays.NONE));
+                id -> lotRepository
+                        .findProductionLot(id)
+                        .map(ProductionLot::days)
+                        .orElse(LotDays.NONE));
         return days.expires().filter(last -> days.isExpiredOn(TimeZones.day(now, region)));
     }
 
@@ -139,24 +143,24 @@ public final class BlockedParts {
     @Dependent
     public static class Factory {
         private final PartQueries partQueries;
-        private final HoldQueries holdQueries;
+        private final LotRepository lotRepository;
         private final PartHoldRepository partHoldRepository;
         private final UnitRepository unitRepository;
 
         @Inject
         Factory(
                 PartQueries partQueries,
-                HoldQueries holdQueries,
+                LotRepository lotRepository,
                 PartHoldRepository partHoldRepository,
                 UnitRepository unitRepository) {
             this.partQueries = partQueries;
-            this.holdQueries = holdQueries;
+            this.lotRepository = lotRepository;
             this.partHoldRepository = partHoldRepository;
             this.unitRepository = unitRepository;
         }
 
         public BlockedParts create(ReadModelQueries readModelQueries) {
-            return new BlockedParts(partQueries, holdQueries, partHoldRepository, unitRepository, readModelQueries);
+            return new BlockedParts(partQueries, lotRepository, partHoldRepository, unitRepository, readModelQueries);
         }
     }
 }

@@ -13,7 +13,6 @@ import com.jitrace.app.goods.supplied.Pairing;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.BlockedContents;
-import com.jitrace.app.supply.part.PartChainQueries;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
@@ -43,8 +42,6 @@ class SuppliedOriginals {
     private final LotRepository lotRepository;
     private final SupplyOriginService origins;
     private final BlockedContents.Factory blockedContentsFactory;
-    private final SupplyChainQueries supplyChainQueries;
-    private final PartChainQueries partChainQueries;
     private final PartRepository partRepository;
 
     @Inject
@@ -56,8 +53,6 @@ class SuppliedOriginals {
             LotRepository lotRepository,
             SupplyOriginService origins,
             BlockedContents.Factory blockedContentsFactory,
-            SupplyChainQueries supplyChainQueries,
-            PartChainQueries partChainQueries,
             PartRepository partRepository) {
         this.origins = origins;
         this.databases = databases;
@@ -66,8 +61,6 @@ class SuppliedOriginals {
         this.readModelQueries = readModelQueries;
         this.lotRepository = lotRepository;
         this.blockedContentsFactory = blockedContentsFactory;
-        this.supplyChainQueries = supplyChainQueries;
-        this.partChainQueries = partChainQueries;
         this.partRepository = partRepository;
     }
 
@@ -137,7 +130,7 @@ class SuppliedOriginals {
             for (Ranges.Range range : pairs.items().ranges()) {
                 for (int first = range.first(); first <= range.last(); first += ITEMS_PER_QUERY_MAX) {
                     all.addAll(data(pairs.ref(), first, Math.min(range.last(), first + ITEMS_PER_QUERY_MAX - 1)));
-                    supplyChainQueries.clear();
+                    partRepository.detachAll();
                 }
             }
             return all;
@@ -152,7 +145,7 @@ class SuppliedOriginals {
                     new MakersData("", lotRepository.label(run.state().lot()).orElse(""), "", new Measured(Map.of()))));
         }
         for (StoredRecord stored : partRepository.records(ref, first, last)) {
-            if (!partChainQueries.refused(stored)) {
+            if (!partRepository.isRefused(stored)) {
                 PartRecord open = PartRecord.read(stored.content(), Map.of()).record();
                 all.subList(Math.max(first, stored.first()) - first, Math.min(last, stored.last()) - first + 1)
                         .replaceAll(plain -> new MakersData(

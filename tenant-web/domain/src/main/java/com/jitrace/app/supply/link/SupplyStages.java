@@ -27,7 +27,6 @@ class SupplyStages {
     private final LinkingItems linking;
     private final ShippingStandIns shipping;
     private final UndoingSupplies undoing;
-    private final SupplyChainQueries supplyChainQueries;
     private final SupplyShipmentRepository supplyShipmentRepository;
     private final OutboxRepository outboxRepository;
 
@@ -39,7 +38,6 @@ class SupplyStages {
             LinkingItems linking,
             ShippingStandIns shipping,
             UndoingSupplies undoing,
-            SupplyChainQueries supplyChainQueries,
             SupplyShipmentRepository supplyShipmentRepository,
             OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
@@ -48,7 +46,6 @@ class SupplyStages {
         this.linking = linking;
         this.shipping = shipping;
         this.undoing = undoing;
-        this.supplyChainQueries = supplyChainQueries;
         this.supplyShipmentRepository = supplyShipmentRepository;
         this.outboxRepository = outboxRepository;
     }
@@ -108,10 +105,7 @@ class SupplyStages {
         Pieces items = Pieces.ofItems(all.stream()
                 .map(pairs -> new BatchItems(pairs.ref(), pairs.items()))
                 .toList());
-        return unitOfWork
-                                .inTransaction(() -> supplyChainQueries.stillSold(items))
-                                .count()
-                        == items.count()
+        return unitOfWork.inTransaction(() -> undoing.stillSold(items)).count() == items.count()
                 ? Optional.empty()
                 : Optional.of(new Refusal("", "supply.taken-back"));
     }

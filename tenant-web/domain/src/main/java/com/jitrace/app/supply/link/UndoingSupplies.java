@@ -49,7 +49,6 @@ class UndoingSupplies {
 
     private final CodeLookup codeLookup;
     private final SupplyLinkQueries supplyLinkQueries;
-    private final SupplyChainQueries supplyChainQueries;
     private final SupplyShipmentRepository supplyShipmentRepository;
     private final ItemEventRepository itemEventRepository;
     private final ReadModelQueries readModelQueries;
@@ -64,7 +63,6 @@ class UndoingSupplies {
             Events events,
             CodeLookup codeLookup,
             SupplyLinkQueries supplyLinkQueries,
-            SupplyChainQueries supplyChainQueries,
             SupplyShipmentRepository supplyShipmentRepository,
             ItemEventRepository itemEventRepository,
             ReadModelQueries readModelQueries,
@@ -76,7 +74,6 @@ class UndoingSupplies {
         this.outbox = outbox;
         this.events = events;
         this.supplyLinkQueries = supplyLinkQueries;
-        this.supplyChainQueries = supplyChainQueries;
         this.supplyShipmentRepository = supplyShipmentRepository;
         this.itemEventRepository = itemEventRepository;
         this.readModelQueries = readModelQueries;
@@ -90,7 +87,7 @@ class UndoingSupplies {
                 .map(line -> new BatchItems(line.pairs().ref(), line.pairs().items()))
                 .toList());
         List<BrandShare> sold = shares(unitOfWork
-                .inTransaction(() -> supplyChainQueries.stillSold(
+                .inTransaction(() -> stillSold(
                         shipment.stage() == SupplyShipment.SupplyStage.SELLING ? named.and(soldBy(shipment)) : named))
                 .without(returnedSinceVoiding(lines)));
         unitOfWork.inTransaction(() -> {
@@ -129,7 +126,7 @@ class UndoingSupplies {
         back.andNot(pairs.takenBack());
         if (!back.isEmpty()) {
             List<BrandShare> sold = shares(unitOfWork
-                    .inTransaction(() -> supplyChainQueries.stillSold(Pieces.of(pairs.ref(), pairs.originalsOf(back))))
+                    .inTransaction(() -> stillSold(Pieces.of(pairs.ref(), pairs.originalsOf(back))))
                     .without(returnedSinceVoiding(List.of(line))));
             unitOfWork.inTransaction(() -> {
                 supplyShipmentRepository.takeBack(line, back, cameBack);
@@ -160,6 +157,10 @@ class UndoingSupplies {
                         List.of(Act.RETURN.written(), Act.CORRECT.written()).contains(step.act()))
                 .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.first(), step.last())))
                 .toList());
+    }
+
+    Pieces stillSold(Pieces items) {
+        return inState(items, state -> state.status().equals(ItemState.SOLD));
     }
 
     Pieces inState(Pieces items, Predicate<ItemState> wanted) {

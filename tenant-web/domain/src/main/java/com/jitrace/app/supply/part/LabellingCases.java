@@ -105,7 +105,7 @@ public class LabellingCases {
                 who.organisation(),
                 () -> cases.stream()
                         .map(one -> {
-                            List<String> lots = partRepository.lotsOf(ref, one.last(), one.first(), LOTS_MAX);
+                            List<String> lots = partRepository.lotsOf(ref, one.first(), one.last(), LOTS_MAX);
                             return one.holding(gtin, part, lots);
                         })
                         .toList());

@@ -41,8 +41,9 @@ public class PartAllotmentRepository {
         session.persist(allotment);
     }
 
+    /** False if the party has no allotment of the product. */
     public boolean lock(String party, String product) {
-        return Sql.of(
+        return !Sql.of(
                         "SELECT id FROM part_allotment WHERE party_id = ? AND product_id = ? FOR UPDATE",
                         Sql.ascii(party),
                         Sql.ascii(product))

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.sync.outbox.OutboxRow;
 import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
@@ -177,7 +178,7 @@ public class PartRepository {
         return query.list(session, BatchInCase.class);
     }
 
-    List<String> lotsOf(String ref, int last, int first, int lotsMax) {
+    List<String> lotsOf(String ref, int first, int last, int lotsMax) {
         return Sql.of(
                         "SELECT DISTINCT lot FROM part_record r WHERE ref = ? AND first_index <= ? AND last_index >= ? AND lot <> ''"
                                 + " AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = r.outbox_id AND o.state = 'REFUSED') ORDER BY lot LIMIT ?",
@@ -216,5 +217,19 @@ public class PartRepository {
     /** Changes of these records are no longer looked for, or stored. */
     public void detach(List<StoredRecord> records) {
         records.forEach(session::detach);
+    }
+
+    /** Whether the chain has refused the submission of this record. */
+    public boolean isRefused(StoredRecord stored) {
+        if (stored.outboxId() == 0) {
+            return false;
+        }
+        OutboxRow row = session.find(OutboxRow.class, stored.outboxId());
+        return row != null && row.state() == OutboxRow.State.REFUSED;
+    }
+
+    /** Empties the session, so that reading many records takes little memory. Unflushed changes are lost. */
+    public void detachAll() {
+        session.clear();
     }
 }

@@ -34,15 +34,12 @@ public class ReadingRecords {
 
     private final Databases databases;
     private final CurrentUser user;
-    private final PartChainQueries partChainQueries;
     private final PartRepository partRepository;
 
     @Inject
-    ReadingRecords(
-            Databases databases, CurrentUser user, PartChainQueries partChainQueries, PartRepository partRepository) {
+    ReadingRecords(Databases databases, CurrentUser user, PartRepository partRepository) {
         this.databases = databases;
         this.user = user;
-        this.partChainQueries = partChainQueries;
         this.partRepository = partRepository;
     }
 
@@ -50,7 +47,7 @@ public class ReadingRecords {
     public List<Row> of(String ref, int index) {
         return databases.inTransaction(user.required().organisation(), () -> {
             return partRepository.records(ref, index).stream()
-                    .filter(stored -> !partChainQueries.refused(stored))
+                    .filter(stored -> !partRepository.isRefused(stored))
                     .map(stored -> row(partRepository, stored))
                     .toList();
         });

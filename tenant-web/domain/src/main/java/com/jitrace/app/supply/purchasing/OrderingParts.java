@@ -65,7 +65,7 @@ public class OrderingParts {
         }
         SignedIn who = work.user();
         return work.inTransaction(() -> {
-            if (partAllotmentRepository.lock(key.party(), key.product())) {
+            if (!partAllotmentRepository.lock(key.party(), key.product())) {
                 return Outcome.NOT_GRANTED;
             }
             if (find(key).isPresent()) {

@@ -9,7 +9,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Finds the parts that a manufacturer's gates have sent back to a supplier. */
 @Dependent
 class PurchasingQueries {
 

@@ -16,7 +16,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,7 +60,7 @@ public class AnsweringClaims {
     }
 
     public List<Claim> all() {
-        return customers.each(customer -> qualityClaimRepository.ofSupplier(customer.name(), customer.party())).stream()
+        return customers.each(customer -> qualityClaimRepository.ofSupplier(customer)).stream()
                 .map(this::aboutOwnItems)
                 .toList();
     }
@@ -70,7 +69,7 @@ public class AnsweringClaims {
     public Optional<Claim> read(String id) {
         return customers
                 .each(customer -> {
-                    qualityClaimRepository.markRead(clock.millis(), customer, id);
+                    qualityClaimRepository.markRead(customer, id, clock.millis());
                     return qualityClaimRepository.find(customer, id);
                 })
                 .stream()
@@ -86,18 +85,14 @@ public class AnsweringClaims {
         SignedIn who = user.required();
         return customers
                 .<Outcome>each(customer -> {
-                    List<Map.Entry<String, String>> open = qualityClaimRepository.lockAnswerable(customer, id);
+                    Optional<QualityClaim> open = qualityClaimRepository.lockAnswerable(customer, id);
                     if (open.isEmpty()) {
                         return List.of();
                     }
-                    qualityClaimRepository.setAnswer(
-                            accepted, words.strip(), who.displayName(), clock.millis(), customer, id);
+                    QualityClaim claim = open.get();
+                    claim.answer(accepted, words.strip(), who.displayName(), clock.instant());
                     events.publish(new ClaimAnswered(
-                            id,
-                            open.getFirst().getValue(),
-                            who.organisationName(),
-                            accepted,
-                            open.getFirst().getKey()));
+                            id, claim.getNoticeId(), who.organisationName(), accepted, claim.getSentBy()));
                     return List.of(Outcome.ANSWERED);
                 })
                 .stream()

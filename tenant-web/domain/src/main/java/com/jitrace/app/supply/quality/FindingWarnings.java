@@ -90,7 +90,7 @@ class FindingWarnings {
     Pieces ofRecalls(OrganisationId brand, Predicate<RecallFlag> wanted) {
         Pieces items = databases.inTransaction(
                 brand,
-                () -> recallQueries.coverages(readModelQueries, wanted).stream()
+                () -> recallQueries.coverages(wanted).stream()
                         .flatMap(recall -> recall.items().entrySet().stream())
                         .filter(batch -> readModelQueries.batch(batch.getKey()).isPresent())
                         .map(batch -> Pieces.of(batch.getKey(), batch.getValue()))

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Customers;
 import com.jitrace.app.supply.trace.Origin;
@@ -10,7 +11,7 @@ import jakarta.inject.Inject;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import org.hibernate.Session;
 
 /** Reads and writes the table {@code quality_claim} in the open database. */
@@ -54,11 +55,12 @@ class QualityClaimRepository {
                 });
     }
 
-    List<Claim> ofSupplier(String name, String party) {
-        return list(Sql.of("?", name), Sql.of("c.party_id = ?", party));
+    List<Claim> ofSupplier(Customers.Customer customer) {
+        return list(Sql.of("?", customer.name()), Sql.of("c.party_id = ?", customer.party()));
     }
 
-    void markRead(long now, Customers.Customer customer, String id) {
+    /** One statement, so that it cannot overwrite an answer that arrives meanwhile. */
+    void markRead(Customers.Customer customer, String id, long now) {
         Sql.of(
                         "UPDATE quality_claim c SET state = 'READ', changed_at = ? WHERE ? AND state = 'SENT'",
                         now,
@@ -70,57 +72,28 @@ class QualityClaimRepository {
         return list(Sql.of("?", customer.name()), own(customer, id));
     }
 
-    List<Map.Entry<String, String>> lockAnswerable(Customers.Customer customer, String id) {
+    /** Locks the claim and its notice; empty once it is answered or the notice is closed. */
+    Optional<QualityClaim> lockAnswerable(Customers.Customer customer, String id) {
         return Sql.of(
-                        "SELECT c.sent_by, n.id FROM quality_claim c JOIN quality_notice n ON n.id = c.notice_id"
+                        "SELECT c.id FROM quality_claim c JOIN quality_notice n ON n.id = c.notice_id"
                                 + " WHERE ? AND c.state IN ('SENT', 'READ') AND n.state <> 'CLOSED' FOR UPDATE",
                         own(customer, id))
-                .list(session, row -> Map.entry(row.getString("sent_by"), row.getString("id")));
+                .first(session, row -> row.getString("id"))
+                .flatMap(found -> RowLocks.lock(session, QualityClaim.class, found));
     }
 
-    void setAnswer(
-            boolean accepted, String strip, String displayName, long now, Customers.Customer customer, String id) {
-        Sql.of(
-                        "UPDATE quality_claim c SET state = ?, answer = ?, answered_by_name = ?, changed_at = ? WHERE ?",
-                        (accepted ? Claim.State.ACCEPTED : Claim.State.DECLINED).name(),
-                        strip,
-                        displayName,
-                        now,
-                        own(customer, id))
-                .execute(session);
-    }
-
-    List<String> unclaimedMakers(List<Origin.Stretch> items, String qualityNoticeId) {
+    List<String> unclaimedMakers(List<Origin.Stretch> items, String noticeId) {
         return Sql.of(
                         "SELECT DISTINCT author FROM (?) making WHERE ref IN (?) AND act = 'commission' AND author IN (SELECT party_id FROM partner)"
                                 + " AND author NOT IN (SELECT party_id FROM quality_claim WHERE notice_id = ?)",
                         PartOriginQueries.makingSteps(),
                         items.stream().map(Origin.Stretch::ref).toList(),
-                        qualityNoticeId)
+                        noticeId)
                 .texts(session);
     }
 
-    void insert(
-            String id,
-            String qualityNoticeId,
-            String party,
-            List<Origin.Stretch> share,
-            LocalDate due,
-            String accountId,
-            long now) {
-        Sql.of(
-                        "INSERT INTO quality_claim (id, notice_id, party_id, items, state, due_day, sent_by, sent_at, changed_at) VALUES (?)",
-                        List.of(
-                                id,
-                                qualityNoticeId,
-                                party,
-                                share.stream().map(Origin.Stretch::name).collect(Collectors.joining(", ")),
-                                Claim.State.SENT.name(),
-                                due.toEpochDay(),
-                                accountId,
-                                now,
-                                now))
-                .execute(session);
+    void add(QualityClaim claim) {
+        session.persist(claim);
     }
 
     List<Claim> ofNotice(String notice) {

@@ -3,12 +3,12 @@ package com.jitrace.app.supply.quality;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ class QualityNoticeRepository {
     /** A notice that this organisation handles, locked for a change: other transactions wait until this one ends. */
     Optional<QualityNotice> handled(String id) {
         return ID.matcher(id).matches()
-                ? Optional.ofNullable(session.find(QualityNotice.class, id, LockModeType.PESSIMISTIC_WRITE))
+                ? RowLocks.lock(session, QualityNotice.class, id)
                         .filter(found -> found.state() != QualityNotice.State.GIVEN)
                 : Optional.empty();
     }

@@ -8,7 +8,7 @@ import jakarta.inject.Inject;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What this package reads from the tables of others. */
+/** Finds the goods that a notice names by their batch. */
 @Dependent
 class QualityQueries {
     private static final Pattern BATCH = Pattern.compile("[0-9A-Z]{5}");

@@ -87,8 +87,8 @@ public class SendingClaims {
                     .items();
             if (!share.isEmpty()) {
                 String id = unitOfWork.newId();
-                qualityClaimRepository.insert(
-                        id, notice.id(), party, share, due, unitOfWork.user().accountId(), clock.millis());
+                qualityClaimRepository.add(new QualityClaim(
+                        id, notice.id(), party, share, due, unitOfWork.user().accountId(), clock.instant()));
                 events.publish(new ClaimSent(id, notice.id(), party, due.toString()));
                 claims.put(party, id);
             }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Finds the organisation's own recalls, and what they cover, in the open database. */
 @Dependent
 public class RecallQueries {
 
@@ -30,17 +30,20 @@ public class RecallQueries {
     private final ProductRepository productRepository;
     private final BatchQueries batchQueries;
     private final UnitRepository unitRepository;
+    private final ReadModelQueries readModelQueries;
 
     @Inject
     RecallQueries(
             Session session,
             ProductRepository productRepository,
             BatchQueries batchQueries,
-            UnitRepository unitRepository) {
+            UnitRepository unitRepository,
+            ReadModelQueries readModelQueries) {
         this.session = session;
         this.productRepository = productRepository;
         this.batchQueries = batchQueries;
         this.unitRepository = unitRepository;
+        this.readModelQueries = readModelQueries;
     }
 
     /** Oldest first. One with more ranges than an entry can name is divided. */
@@ -69,24 +72,24 @@ public class RecallQueries {
     }
 
     /** In a transaction on the brand's database. */
-    public List<RecallCoverage> coverages(ReadModelQueries readModelQueries, Predicate<RecallFlag> wanted) {
+    public List<RecallCoverage> coverages(Predicate<RecallFlag> wanted) {
         return readModelQueries.recallsInForce().stream()
                 .filter(wanted)
                 .collect(Collectors.groupingBy(RecallFlag::leafIndex))
                 .values()
                 .stream()
-                .map(flags -> coverageOf(readModelQueries, flags))
+                .map(flags -> coverageOf(flags))
                 .toList();
     }
 
     /** Empty unless the recall with this id is in force. */
-    public Optional<RecallCoverage> coverageOf(ReadModelQueries readModelQueries, long id) {
+    public Optional<RecallCoverage> coverageOf(long id) {
         return ownRecalls().stream()
                 .filter(recall -> recall.id() == id)
                 .map(OwnRecall::inForce)
                 .filter(flags -> !flags.isEmpty())
                 .findFirst()
-                .map(flags -> coverageOf(readModelQueries, flags));
+                .map(flags -> coverageOf(flags));
     }
 
     List<String> names(List<Scope> scopes) {
@@ -95,10 +98,10 @@ public class RecallQueries {
     }
 
     Optional<CertifiedLot> findLot(String id) {
-        return Optional.ofNullable(session.find(CertifiedLot.class, id));
+        return batchQueries.findLot(id);
     }
 
-    private RecallCoverage coverageOf(ReadModelQueries readModelQueries, List<RecallFlag> flags) {
+    private RecallCoverage coverageOf(List<RecallFlag> flags) {
         return new RecallCoverage(
                 flags.getFirst().blockTime(),
                 flags.getFirst().doc(),
@@ -108,8 +111,7 @@ public class RecallQueries {
     private Stream<String> ids(Scope scope) {
         return switch (scope) {
             case Scope.OfProduct product -> Stream.of(product.product());
-            case Scope.OfLot lot ->
-                Stream.ofNullable(session.find(CertifiedLot.class, lot.lot())).map(CertifiedLot::productId);
+            case Scope.OfLot lot -> findLot(lot.lot()).stream().map(CertifiedLot::productId);
             case Scope.OfBatch batch -> batchQueries.ofBatches(Stream.of(batch.batch()));
             case Scope.OfItems some ->
                 batchQueries.ofBatches(some.items().stream().map(BatchItems::batch));

@@ -7,9 +7,6 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.decision.GateArrival;
-import com.jitrace.app.supply.decision.PartItem;
-import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.sync.outbox.OutboxRow;
@@ -18,17 +15,12 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.hibernate.Session;
-import org.hibernate.query.Query;
 
 /** Reads the decisions of a receiving gate, with their present state on the chain. */
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
 public class DecidedScanQueries {
-    /** The same refusal of the same part is sent to the chain at most once in this time; every decision is stored here. */
-    private static final long OBSERVED_AGAIN_MILLIS = 600_000;
-
     /** Most decisions in one list. */
     public static final int ROWS_MAX = 200;
 
@@ -132,56 +124,5 @@ public class DecidedScanQueries {
                             case REFUSED -> Standing.REFUSED;
                         },
                 row == null ? "" : row.reason());
-    }
-
-    boolean isObserved(DecisionRecord verdict, GateArrival arrival) {
-        if (verdict.decision().moves()) {
-            return false;
-        }
-        Query<Long> same = session.createQuery(
-                        "select count(s) from GateScan s where "
-                                + (arrival instanceof PartUnit
-                                        ? "s.unitId = :unit"
-                                        : "s.ref = :ref and s.itemIndex = :index")
-                                + " and s.gateId = :gate and s.decision = :decision"
-                                + " and s.reasons = :reasons and s.outboxId > 0 and s.decidedAt > :since",
-                        Long.class)
-                .setParameter("gate", verdict.gateId())
-                .setParameter("decision", verdict.decision().decision())
-                .setParameter(
-                        "reasons",
-                        verdict.decision().reasons().stream().map(Enum::name).collect(Collectors.joining(" ")))
-                .setParameter("since", verdict.decidedAt() - OBSERVED_AGAIN_MILLIS);
-        if (arrival instanceof PartUnit unit) {
-            same.setParameter("unit", unit.id());
-        } else if (arrival instanceof PartItem item) {
-            same.setParameter("ref", item.ref()).setParameter("index", item.index());
-        }
-        return same.getSingleResult() > 0;
-    }
-
-    void insert(GateScan gateScan) {
-        session.persist(gateScan);
-    }
-
-    Optional<GateScan> findGateScan(String id) {
-        return Optional.ofNullable(session.find(GateScan.class, id));
-    }
-
-    List<GateScan> otherScansOf(String ref, int index, String gateScanId) {
-        return session.createQuery(
-                        "from GateScan s where s.ref = :ref and s.itemIndex = :item and s.id <> :id order by s.decidedAt, s.place",
-                        GateScan.class)
-                .setParameter("ref", ref)
-                .setParameter("item", index)
-                .setParameter("id", gateScanId)
-                .list();
-    }
-
-    Optional<GateScan> findByClientId(String receivingGateId, String clientId) {
-        return session.createQuery("from GateScan s where s.gateId = :gate and s.clientId = :id", GateScan.class)
-                .setParameter("gate", receivingGateId)
-                .setParameter("id", clientId)
-                .uniqueResultOptional();
     }
 }

@@ -46,8 +46,8 @@ class DecisionLog {
     private final Clock clock;
     private final DocumentRepository documentRepository;
     private final Ids ids;
-    private final DecidedScanQueries decidedScanQueries;
     private final GateMemoryRepository gateMemoryRepository;
+    private final GateScanRepository gateScanRepository;
 
     @Inject
     DecisionLog(
@@ -55,14 +55,14 @@ class DecisionLog {
             Clock clock,
             DocumentRepository documentRepository,
             Ids ids,
-            DecidedScanQueries decidedScanQueries,
-            GateMemoryRepository gateMemoryRepository) {
+            GateMemoryRepository gateMemoryRepository,
+            GateScanRepository gateScanRepository) {
         this.outbox = outbox;
         this.clock = clock;
         this.documentRepository = documentRepository;
         this.ids = ids;
-        this.decidedScanQueries = decidedScanQueries;
         this.gateMemoryRepository = gateMemoryRepository;
+        this.gateScanRepository = gateScanRepository;
     }
 
     /**
@@ -92,11 +92,11 @@ class DecisionLog {
         // a part that waits for its record is not refused, so its journey stays clean
         if (entry.arrival().isPresent()
                 && !entry.decision().awaitsRecord()
-                && !decidedScanQueries.isObserved(verdict, entry.arrival().get())) {
+                && !gateScanRepository.isObserved(verdict, entry.arrival().get())) {
             row = outbox.addUnhurried(brandParty, subject(entry), who, statements(entry, brandParty, details));
         }
         GateScan scan = new GateScan(verdict, doc, row);
-        decidedScanQueries.insert(scan);
+        gateScanRepository.insert(scan);
         gate.decided(doc);
         gateMemoryRepository.keep(scan, entry.parts());
         return scan;

@@ -60,8 +60,8 @@ public class OverridingDecisions implements Decidable {
     private final ProductRepository productRepository;
     private final GatePartRepository gatePartRepository;
     private final ReceivingGateRepository receivingGateRepository;
-    private final DecidedScanQueries decidedScanQueries;
     private final ReceivingQueries receivingQueries;
+    private final GateScanRepository gateScanRepository;
 
     @Inject
     OverridingDecisions(
@@ -73,8 +73,8 @@ public class OverridingDecisions implements Decidable {
             ProductRepository productRepository,
             GatePartRepository gatePartRepository,
             ReceivingGateRepository receivingGateRepository,
-            DecidedScanQueries decidedScanQueries,
-            ReceivingQueries receivingQueries) {
+            ReceivingQueries receivingQueries,
+            GateScanRepository gateScanRepository) {
         this.databases = databases;
         this.finding = finding;
         this.register = register;
@@ -83,8 +83,8 @@ public class OverridingDecisions implements Decidable {
         this.productRepository = productRepository;
         this.gatePartRepository = gatePartRepository;
         this.receivingGateRepository = receivingGateRepository;
-        this.decidedScanQueries = decidedScanQueries;
         this.receivingQueries = receivingQueries;
+        this.gateScanRepository = gateScanRepository;
     }
 
     /**
@@ -100,7 +100,7 @@ public class OverridingDecisions implements Decidable {
         SignedIn who = user.required();
         OwnParties self = finding.self(who.organisation());
         return databases.inTransaction(who.organisation(), () -> {
-            GateScan found = decidedScanQueries.findGateScan(scan).orElse(null);
+            GateScan found = gateScanRepository.find(scan).orElse(null);
             if (found == null) {
                 return new NotAsked("receiving.no-scan");
             }
@@ -139,10 +139,8 @@ public class OverridingDecisions implements Decidable {
 
     /** Stores the gate's decision about a part that lies there, if a second person can overrule it. */
     private Optional<GateScan> judge(OwnParties self, KnownPart part) {
-        String gate = decidedScanQueries
-                .findGateScan(part.standing().scan())
-                .orElseThrow()
-                .gateId();
+        String gate =
+                gateScanRepository.find(part.standing().scan()).orElseThrow().gateId();
         GateDecision decision = part.decision(gatePartRepository.expectation(gate));
         return receivingQueries
                 .lockGate(gate)
@@ -218,9 +216,8 @@ public class OverridingDecisions implements Decidable {
     public Optional<Hindered> check(SignedIn decider, ApprovalRequest request) {
         OwnParties self = finding.self(decider.organisation());
         Optional<GateMovement> receipt = databases.inTransaction(self.organisation(), () -> {
-            GateScan scan = decidedScanQueries
-                    .findGateScan(request.content().text("scan"))
-                    .orElseThrow();
+            GateScan scan =
+                    gateScanRepository.find(request.content().text("scan")).orElseThrow();
             PartItem item = scan.item().orElseThrow();
             List<KnownPart> part = finding.certified(self, item.ref(), item.index());
             return receivingQueries.movementAt(scan.gateId(), Act.RECEIVE, item.goods(), part);
@@ -235,7 +232,7 @@ public class OverridingDecisions implements Decidable {
         OwnParties self = new OwnParties(
                 decider.organisation(), content.text("brandParty"), new HashSet<>(content.texts("parties")));
         receivingGateRepository.lockAll();
-        GateScan scan = decidedScanQueries.findGateScan(content.text("scan")).orElseThrow();
+        GateScan scan = gateScanRepository.find(content.text("scan")).orElseThrow();
         Optional<ReceivingGate> gate = receivingQueries.lockGate(scan.gateId());
         if (gate.isEmpty()) {
             return new Hindered("receiving.no-gate", "");

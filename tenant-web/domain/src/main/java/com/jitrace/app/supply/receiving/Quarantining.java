@@ -39,10 +39,10 @@ public class Quarantining {
     private final DecisionLog register;
     private final HoldingParts holding;
     private final ReceivingGateRepository receivingGateRepository;
-    private final DecidedScanQueries decidedScanQueries;
     private final OrderBookingRepository orderBookingRepository;
     private final ReceivingQueries receivingQueries;
     private final UnitRepository unitRepository;
+    private final GateScanRepository gateScanRepository;
 
     @Inject
     Quarantining(
@@ -52,20 +52,20 @@ public class Quarantining {
             DecisionLog register,
             HoldingParts holding,
             ReceivingGateRepository receivingGateRepository,
-            DecidedScanQueries decidedScanQueries,
             OrderBookingRepository orderBookingRepository,
             ReceivingQueries receivingQueries,
-            UnitRepository unitRepository) {
+            UnitRepository unitRepository,
+            GateScanRepository gateScanRepository) {
         this.unitOfWork = unitOfWork;
         this.units = units;
         this.finding = finding;
         this.register = register;
         this.holding = holding;
         this.receivingGateRepository = receivingGateRepository;
-        this.decidedScanQueries = decidedScanQueries;
         this.orderBookingRepository = orderBookingRepository;
         this.receivingQueries = receivingQueries;
         this.unitRepository = unitRepository;
+        this.gateScanRepository = gateScanRepository;
     }
 
     /**
@@ -82,7 +82,7 @@ public class Quarantining {
         OwnParties self = finding.self(who.organisation());
         return unitOfWork.inDatabaseOf(who.organisation(), () -> {
             receivingGateRepository.lockAll();
-            Optional<GateScan> found = decidedScanQueries.findGateScan(scan);
+            Optional<GateScan> found = gateScanRepository.find(scan);
             Optional<ReceivingGate> gate = found.flatMap(one -> receivingQueries.lockGate(one.gateId()));
             if (found.isEmpty() || gate.isEmpty()) {
                 return new NotDone("receiving.no-scan");

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Finds the gate at which a scan is decided, in the open database. */
 @Dependent
 class ReceivingQueries {
     private final Session session;
@@ -23,7 +23,7 @@ class ReceivingQueries {
         this.receivingGateRepository = receivingGateRepository;
     }
 
-    /** The gate, under {@link #lock}; empty when there is no such gate or it is closed. */
+    /** The gate, under the lock of all gates; empty when there is no such gate or it is closed. */
     Optional<ReceivingGate> lockGate(String gate) {
         receivingGateRepository.lockAll();
         return gate.matches("[0-9a-f]{32}")

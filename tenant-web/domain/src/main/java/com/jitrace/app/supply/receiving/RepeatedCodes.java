@@ -24,18 +24,18 @@ class RepeatedCodes {
     private final HoldingParts holding;
     private final Events events;
     private final PartHoldRepository partHoldRepository;
-    private final DecidedScanQueries decidedScanQueries;
+    private final GateScanRepository gateScanRepository;
 
     @Inject
     RepeatedCodes(
             HoldingParts holding,
             Events events,
             PartHoldRepository partHoldRepository,
-            DecidedScanQueries decidedScanQueries) {
+            GateScanRepository gateScanRepository) {
         this.holding = holding;
         this.events = events;
         this.partHoldRepository = partHoldRepository;
-        this.decidedScanQueries = decidedScanQueries;
+        this.gateScanRepository = gateScanRepository;
     }
 
     /** In the transaction that stores the decision. */
@@ -44,7 +44,7 @@ class RepeatedCodes {
             return;
         }
         PartItem item = part.item();
-        List<GateScan> earlier = decidedScanQueries.otherScansOf(item.ref(), item.index(), scan.id());
+        List<GateScan> earlier = gateScanRepository.otherScansOf(item.ref(), item.index(), scan.id());
         if (part.facts().where() == ScanFacts.Whereabouts.HERE && isSamePart(scan, part, earlier)) {
             return;
         }
@@ -68,8 +68,8 @@ class RepeatedCodes {
                 .filter(recent)
                 .anyMatch(one -> one.gateId().equals(scan.gateId()) && one.place() == scan.place() - 1);
         boolean outOfItsUnit = earlier.stream().noneMatch(one -> one.reasons().contains(Reason.ALREADY_RECEIVED))
-                && decidedScanQueries
-                        .findGateScan(part.standing().scan())
+                && gateScanRepository
+                        .find(part.standing().scan())
                         .filter(recent)
                         .flatMap(GateScan::unit)
                         .isPresent();

@@ -88,11 +88,11 @@ public class ScanningParts {
     private final GatePartRepository gatePartRepository;
     private final MakerQueries makerQueries;
     private final PartRepository partRepository;
-    private final DecidedScanQueries decidedScanQueries;
     private final GateCountRepository gateCountRepository;
     private final GateMemoryRepository gateMemoryRepository;
     private final ReceivingQueries receivingQueries;
     private final WaitingScanRepository waitingScanRepository;
+    private final GateScanRepository gateScanRepository;
 
     @Inject
     ScanningParts(
@@ -105,11 +105,11 @@ public class ScanningParts {
             GatePartRepository gatePartRepository,
             MakerQueries makerQueries,
             PartRepository partRepository,
-            DecidedScanQueries decidedScanQueries,
             GateCountRepository gateCountRepository,
             GateMemoryRepository gateMemoryRepository,
             ReceivingQueries receivingQueries,
-            WaitingScanRepository waitingScanRepository) {
+            WaitingScanRepository waitingScanRepository,
+            GateScanRepository gateScanRepository) {
         this.repeatedCodes = repeatedCodes;
         this.unitOfWork = unitOfWork;
         this.units = units;
@@ -119,11 +119,11 @@ public class ScanningParts {
         this.gatePartRepository = gatePartRepository;
         this.makerQueries = makerQueries;
         this.partRepository = partRepository;
-        this.decidedScanQueries = decidedScanQueries;
         this.gateCountRepository = gateCountRepository;
         this.gateMemoryRepository = gateMemoryRepository;
         this.receivingQueries = receivingQueries;
         this.waitingScanRepository = waitingScanRepository;
+        this.gateScanRepository = gateScanRepository;
     }
 
     /** Decides about scans one after the other; each decision is durable before the next scan. The answers have the same order. */
@@ -274,7 +274,7 @@ public class ScanningParts {
     }
 
     private Answer one(ReceivingGate gate, Asked asked, Seen seen, Ruling ofRules) {
-        Optional<GateScan> earlier = decidedScanQueries.findByClientId(gate.id(), asked.clientId());
+        Optional<GateScan> earlier = gateScanRepository.findByClientId(gate.id(), asked.clientId());
         if (earlier.isPresent()) {
             return new Decided(earlier.get(), List.of(), 0, true, "", List.of());
         }

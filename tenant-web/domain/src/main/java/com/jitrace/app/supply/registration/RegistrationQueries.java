@@ -1,6 +1,5 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.supply.part.PartChainQueries;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.part.StoredSeal;
@@ -11,20 +10,18 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Reads makers' records, and copies them from one database to another. */
 @Dependent
 class RegistrationQueries {
     /** A record with the openings of its sealed values. */
     record Copy(StoredRecord record, List<StoredSeal> seals) {}
 
     private final Session session;
-    private final PartChainQueries partChainQueries;
     private final PartRepository partRepository;
 
     @Inject
-    RegistrationQueries(Session session, PartChainQueries partChainQueries, PartRepository partRepository) {
+    RegistrationQueries(Session session, PartRepository partRepository) {
         this.session = session;
-        this.partChainQueries = partChainQueries;
         this.partRepository = partRepository;
     }
 
@@ -39,7 +36,7 @@ class RegistrationQueries {
                 .setParameter("last", span.last())
                 .list()
                 .stream()
-                .filter(stored -> !partChainQueries.refused(stored))
+                .filter(stored -> !partRepository.isRefused(stored))
                 .map(StoredRecord::commitment)
                 .toList();
     }

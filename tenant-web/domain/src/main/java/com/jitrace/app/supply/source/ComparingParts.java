@@ -9,7 +9,6 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.attachment.AttachmentReader;
-import com.jitrace.app.supply.part.PartChainQueries;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.receiving.GateScan;
@@ -42,7 +41,6 @@ public class ComparingParts {
     private final Catalogue catalogue;
     private final AttachmentReader attachmentReader;
     private final PartSourceReader sources;
-    private final PartChainQueries partChainQueries;
     private final PartRepository partRepository;
 
     @Inject
@@ -52,14 +50,12 @@ public class ComparingParts {
             Catalogue catalogue,
             AttachmentReader attachmentReader,
             PartSourceReader sources,
-            PartChainQueries partChainQueries,
             PartRepository partRepository) {
         this.sources = sources;
         this.attachmentReader = attachmentReader;
         this.unitOfWork = unitOfWork;
         this.codeLookup = codeLookup;
         this.catalogue = catalogue;
-        this.partChainQueries = partChainQueries;
         this.partRepository = partRepository;
     }
 
@@ -76,7 +72,7 @@ public class ComparingParts {
             List<StoredRecord> records = unitOfWork.readDatabaseOf(
                     self,
                     () -> partRepository.records(item.ref(), item.index()).stream()
-                            .filter(stored -> !partChainQueries.refused(stored))
+                            .filter(stored -> !partRepository.isRefused(stored))
                             .toList());
             List<AttachmentReader.ItemFile> files = attachmentReader.held(item.ref(), item.index(), records);
             return records.stream()

@@ -16,7 +16,6 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.link.SupplyOriginService;
 import com.jitrace.app.supply.part.EnteredBy;
-import com.jitrace.app.supply.part.PartChainQueries;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.Run;
@@ -42,7 +41,6 @@ public class PartSourceReader {
     private final SupplyOriginService origins;
     private final Partners partners;
     private final Organisations organisations;
-    private final PartChainQueries partChainQueries;
     private final PartRepository partRepository;
 
     @Inject
@@ -52,14 +50,12 @@ public class PartSourceReader {
             SupplyOriginService origins,
             Partners partners,
             Organisations organisations,
-            PartChainQueries partChainQueries,
             PartRepository partRepository) {
         this.unitOfWork = unitOfWork;
         this.revealing = revealing;
         this.origins = origins;
         this.partners = partners;
         this.organisations = organisations;
-        this.partChainQueries = partChainQueries;
         this.partRepository = partRepository;
     }
 
@@ -87,7 +83,7 @@ public class PartSourceReader {
         List<StoredRecord> records = unitOfWork.readDatabaseOf(
                 manufacturer,
                 () -> partRepository.records(ref, items.first(), items.last()).stream()
-                        .filter(record -> !partChainQueries.refused(record))
+                        .filter(record -> !partRepository.isRefused(record))
                         .toList());
         return records.stream()
                 .flatMap(record -> sources(manufacturer, record, items, wholeLabels).stream())

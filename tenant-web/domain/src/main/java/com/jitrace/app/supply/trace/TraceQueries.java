@@ -5,7 +5,7 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Reads the lots that a trace shows, in the open database. */
 @Dependent
 class TraceQueries {
 
@@ -30,6 +30,7 @@ class TraceQueries {
                                 .texts(session));
     }
 
+    /** Entities that are read from now on are not searched for changes. */
     void readOnly() {
         session.setDefaultReadOnly(true);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.mail.MailSettings;
 import com.jitrace.app.organisation.notification.Addressees;
 import com.jitrace.app.organisation.notification.Notification;
@@ -239,7 +240,8 @@ class SendingToChatsTest {
     }
 
     private List<LoggedMessage> log() {
-        return asAdmin(() -> listing.log(id, Optional.empty(), 0));
+        return asAdmin(
+                () -> listing.log(id, Optional.empty(), ListQuery.FIRST_PAGE).rows());
     }
 
     private List<LoggedMessage.State> states() {

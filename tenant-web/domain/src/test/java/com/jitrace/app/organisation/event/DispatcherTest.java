@@ -38,7 +38,7 @@ public class DispatcherTest {
 
     private final Databases databases = APPLICATION.the(Databases.class);
     private final Events events = APPLICATION.the(Events.class);
-    private final DomainEventRepository domainEventRepository = APPLICATION.the(DomainEventRepository.class);
+    private final EventLog eventLog = APPLICATION.the(EventLog.class);
     private final String type = "test." + UUID.randomUUID();
     private final List<String> delivered = new CopyOnWriteArrayList<>();
     private boolean repeatsSeveral;
@@ -54,8 +54,7 @@ public class DispatcherTest {
         deliver("1", event -> Subscriber.Result.DONE);
         deliver("2", event -> Subscriber.Result.DONE);
         assertThat(delivered).containsExactly("a", "b");
-        assertThat(domainEventRepository
-                        .after(BRAND, 0, Set.of(type), 1)
+        assertThat(eventLog.after(BRAND, 0, Set.of(type), 1)
                         .getFirst()
                         .as(Happened.class)
                         .words())
@@ -185,7 +184,7 @@ public class DispatcherTest {
             events.publish(new Happened(type + ".had", "a", ""));
             return true;
         });
-        Map<String, Long> cursors = Map.of(type + ".had", domainEventRepository.lastNumber(BRAND));
+        Map<String, Long> cursors = Map.of(type + ".had", eventLog.lastNumber(BRAND));
         List<Subscriber> all = Stream.of(type, type + ".had", type + ".new", type + ".no")
                 .<Subscriber>map(name -> new Recorder(name, false, delivered, event -> Subscriber.Result.DONE))
                 .toList();
@@ -199,17 +198,17 @@ public class DispatcherTest {
     @Test
     void oldEventsAreForgotten() {
         publish("old", "young");
-        domainEventRepository.numberNewEvents(BRAND);
+        eventLog.numberNewEvents(BRAND);
         databases.of(BRAND, session -> {
             Sql.of(
                             "UPDATE domain_event SET happened_at = happened_at - ? WHERE type = ? AND event_key = 'old'",
-                            DomainEventRepository.KEPT.toMillis() + 1,
+                            EventLog.KEPT.toMillis() + 1,
                             type)
                     .execute(session);
             return true;
         });
-        domainEventRepository.forgetOldEvents(BRAND);
-        assertThat(domainEventRepository.after(BRAND, 0, Set.of(type), 9))
+        eventLog.forgetOldEvents(BRAND);
+        assertThat(eventLog.after(BRAND, 0, Set.of(type), 9))
                 .extracting(StoredEvent::key)
                 .containsExactly("young");
     }
@@ -222,15 +221,16 @@ public class DispatcherTest {
     }
 
     private void deliver(String node, Function<StoredEvent, Subscriber.Result> handling) {
-        domainEventRepository.numberNewEvents(BRAND);
+        eventLog.numberNewEvents(BRAND);
         new Dispatcher(
                         databases,
-                        domainEventRepository,
+                        APPLICATION.the(DomainEventRepository.class),
                         APPLICATION.the(Subscribers.class),
                         new WebNode(node.repeat(32)),
                         APPLICATION.clock(),
                         APPLICATION.the(WorkRunner.class),
-                        APPLICATION.the(EventCursorRepository.class))
+                        APPLICATION.the(EventCursorRepository.class),
+                        eventLog)
                 .deliver(new Turn(BRAND, APPLICATION.clock()), new Recorder(type, repeatsSeveral, delivered, handling));
     }
 

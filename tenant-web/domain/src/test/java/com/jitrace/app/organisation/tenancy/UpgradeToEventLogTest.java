@@ -3,7 +3,7 @@ package com.jitrace.app.organisation.tenancy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.delivery.DeliveryReportChanged;
-import com.jitrace.app.organisation.event.DomainEventRepository;
+import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.job.JobEnded;
@@ -54,7 +54,7 @@ class UpgradeToEventLogTest {
             APPLICATION.the(Events.class).publishBlock(77, List.of(new JobEnded("old", "", "", false, "")));
             return true;
         });
-        List<StoredEvent> events = APPLICATION.the(DomainEventRepository.class).after(organisation, 0, Set.of(), 9);
+        List<StoredEvent> events = APPLICATION.the(EventLog.class).after(organisation, 0, Set.of(), 9);
         assertThat(events).extracting(StoredEvent::type).containsExactly(DeliveryReportChanged.TYPE, NoticeGiven.TYPE);
         assertThat(events.getFirst().as(DeliveryReportChanged.class))
                 .isEqualTo(new DeliveryReportChanged("waiting", 7));

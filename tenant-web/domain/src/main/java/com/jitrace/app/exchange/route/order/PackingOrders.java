@@ -28,7 +28,6 @@ import java.util.Optional;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class PackingOrders {
-    public static final int LISTED_MAX = 50;
 
     public sealed interface Outcome {}
 
@@ -67,10 +66,6 @@ public class PackingOrders {
     }
 
     /** The open orders with the oldest first, or the others with the newest first. */
-    public List<ShopOrder> list(boolean open, String number, int offset) {
-        return unitOfWork.inTransaction(() -> shopOrderRepository.list(open, number, LISTED_MAX, offset));
-    }
-
     public ListRows<ShopOrder> page(boolean open, ListQuery query) {
 
         return unitOfWork

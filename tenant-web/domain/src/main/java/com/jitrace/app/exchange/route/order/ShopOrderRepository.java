@@ -95,10 +95,6 @@ class ShopOrderRepository {
                 row.getLong("created_at"));
     }
 
-    List<ShopOrder> list(boolean open, String number, int rowsMax, int offset) {
-        return where(Sql.of("? ORDER BY " + order(open) + " LIMIT ? OFFSET ?", wanted(open, number), rowsMax, offset));
-    }
-
     ListRows<String> pageIds(boolean open, ListQuery query) {
         SqlList list = new SqlList("id", Sql.of("shop_order WHERE ?", wanted(open, query.text())), order(open))
                 .sortable("number", "number")

@@ -9,6 +9,7 @@ import com.jitrace.app.exchange.route.SavingRoutes;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -199,8 +200,9 @@ public class RoutesResource {
     public Response receipts(@PathParam("id") String id, @BeanParam Slice slice) {
         found(managing.find(id).isPresent());
         return slice.list(
-                ManagingRoutes.RECEIPTS_LISTED_MAX,
-                offset -> managing.receipts(id, false, offset),
+                ListQuery.PAGE_ROWS_MAX,
+                offset ->
+                        managing.receipts(id, false, ListQuery.skipping(offset)).rows(),
                 RouteReceiptAnswer::of);
     }
 

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.Requests;
 import com.jitrace.app.web.rest.Slice;
@@ -83,8 +84,12 @@ public class ShopOrdersResource {
             @QueryParam("number") @Parameter(description = "A part of the order's number") @Nullable String number,
             @BeanParam Slice slice) {
         return slice.list(
-                PackingOrders.LISTED_MAX,
-                offset -> packing.list(true, number == null ? "" : number, offset),
+                ListQuery.PAGE_ROWS_MAX,
+                offset -> packing.page(
+                                true,
+                                new ListQuery(
+                                        number == null ? "" : number, "", false, 1, ListQuery.PAGE_ROWS_MAX, offset))
+                        .rows(),
                 ShopOrderAnswer::of);
     }
 

@@ -12,6 +12,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.credential.SecretText;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.notification.NotificationTopic;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.Answers;
@@ -223,7 +224,10 @@ public class WebhooksResource {
         if (state != null && wanted.isEmpty()) {
             throw Requests.refuse("FIELD_FORM", "The parameter \"state\" must be PENDING, DELIVERED or FAILED.");
         }
-        return slice.list(ListingWebhooks.MESSAGES_MAX, offset -> listing.log(id, wanted, offset), WebhookDelivery::of);
+        return slice.list(
+                ListQuery.PAGE_ROWS_MAX,
+                offset -> listing.log(id, wanted, ListQuery.skipping(offset)).rows(),
+                WebhookDelivery::of);
     }
 
     @POST
