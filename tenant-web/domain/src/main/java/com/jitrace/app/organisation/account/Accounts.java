@@ -137,7 +137,7 @@ public class Accounts {
     /** Empty when the account is disabled, or got another password while the hash was computed. */
     private Optional<SignedIn> unchanged(Account before) {
         return databases.inControlTransaction(() -> Optional.of(
-                        accountRepository.find(before.id()).orElse(null))
+                        accountRepository.find(before.id()).orElseThrow())
                 .filter(now -> !now.disabled() && now.passwordHash().equals(before.passwordHash()))
                 .map(now -> accountQueries.describe(now)));
     }

@@ -70,7 +70,7 @@ public class ApiKeys {
     /** Returns the secret of the successor; the key itself works for {@code overlap} at most. */
     String replace(ApiKey key, Duration overlap) {
         String secret = add(key.accountId(), key.replace(clock.millis(), overlap));
-        key.succeededBy(apiKeyRepository.find(Secrets.sha256(secret)).orElse(null));
+        key.succeededBy(apiKeyRepository.find(Secrets.sha256(secret)).orElseThrow());
         return secret;
     }
 

@@ -65,10 +65,10 @@ class InvitationRepository {
                 .list();
     }
 
-    /** It has its current values afterwards. */
-    void lock(Invitation invitation) {
-        RowLocks.lock(session, Invitation.class, session.getIdentifier(invitation))
-                .orElseThrow();
+    /** It has its current values afterwards; false if it was deleted. */
+    boolean lock(Invitation invitation) {
+        return RowLocks.lock(session, Invitation.class, session.getIdentifier(invitation))
+                .isPresent();
     }
 
     void flush() {

@@ -225,9 +225,7 @@ public class Invitations {
     }
 
     private SignedIn join(Invitation invitation, String passwordHash) {
-        invitationRepository.lock(invitation);
-
-        if (!invitation.openAt(clock.millis())) {
+        if (!invitationRepository.lock(invitation) || !invitation.openAt(clock.millis())) {
             throw new NotAllowed("this invitation was used just now");
         }
         Invitee guest = invitation.guest();

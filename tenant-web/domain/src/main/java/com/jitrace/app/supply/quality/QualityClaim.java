@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 @Entity
 @Table(name = "quality_claim")
 @DynamicUpdate
+@SuppressWarnings("UnusedVariable") // Hibernate stores the fields, and lists read them by SQL
 public class QualityClaim {
     @Id
     private String id;

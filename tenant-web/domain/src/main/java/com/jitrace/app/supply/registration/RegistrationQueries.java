@@ -43,7 +43,7 @@ class RegistrationQueries {
 
     List<Copy> copies(List<String> commitments) {
 
-        return session.byMultipleIds(StoredRecord.class).multiLoad(commitments).stream()
+        return session.findMultiple(StoredRecord.class, commitments).stream()
                 .map(stored -> new Copy(
                         stored.copy(),
                         partRepository.seals(stored).stream()

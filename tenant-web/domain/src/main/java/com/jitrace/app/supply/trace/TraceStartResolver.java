@@ -141,7 +141,7 @@ class TraceStartResolver {
         }
         // counted pieces have no names, so a trace can follow only one lot of them
         items.sort(Comparator.comparing(Origin.Stretch::ref)
-                .thenComparing(some -> some.span().first()));
+                .thenComparingInt(some -> some.span().first()));
         return used.isEmpty() || counted ? Optional.empty() : Optional.of(new Origin(text, "", items));
     }
 

@@ -169,11 +169,11 @@ class RunningCaptures implements EpcisTask {
         } else if (fresh.isEmpty()) {
             endings.end(rows, capture.account);
         } else {
-            append(capture, rows, fresh, now);
+            append(capture, fresh, now);
         }
     }
 
-    private void append(OpenCapture capture, EpcisCaptureRepository rows, List<KeptEvent> all, long now) {
+    private void append(OpenCapture capture, List<KeptEvent> all, long now) {
         long first = epcisEventRepository.append(
                 all.stream()
                         .map(event -> new EpcisEventRepository.NewEvent(event, 0))
