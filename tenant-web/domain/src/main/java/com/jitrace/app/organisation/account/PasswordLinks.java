@@ -94,7 +94,7 @@ public class PasswordLinks {
     List<PasswordLink> unconfirmed() {
         return passwordLinkRepository.unconfirmed().stream()
                 .filter(link -> link.awaitsConfirmation(
-                        accountRepository.find(link.accountId()).orElse(null), clock.millis()))
+                        accountRepository.find(link.accountId()).orElseThrow(), clock.millis()))
                 .toList();
     }
 

@@ -7,7 +7,6 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.Sponsors;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
@@ -51,7 +50,6 @@ public class TwoPersons {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
 
     private final UnitOfWork unitOfWork;
-    private final Databases databases;
     private final Instance<Decidable> decidables;
     private final Events events;
     private final Sponsors sponsors;
@@ -60,13 +58,11 @@ public class TwoPersons {
     @Inject
     TwoPersons(
             UnitOfWork unitOfWork,
-            Databases databases,
             @Any Instance<Decidable> decidables,
             Events events,
             Sponsors sponsors,
             ApprovalRequestRepository approvalRequestRepository) {
         this.unitOfWork = unitOfWork;
-        this.databases = databases;
         this.decidables = decidables;
         this.events = events;
         this.sponsors = sponsors;

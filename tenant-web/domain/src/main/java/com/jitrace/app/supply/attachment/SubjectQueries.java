@@ -21,14 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Reads the items, lots and makers that files can belong to, in the brand's open database. */
 @ApplicationScoped
 class SubjectQueries {
     private static final Set<String> MAKING = Set.of(Act.COMMISSION.written(), Act.RELEASE.written());
 
-    private final Session session;
     private final ReadModelQueries readModelQueries;
     private final LotRepository lotRepository;
 
@@ -40,7 +38,6 @@ class SubjectQueries {
 
     @Inject
     SubjectQueries(
-            Session session,
             ReadModelQueries readModelQueries,
             LotRepository lotRepository,
             Clock clock,
@@ -48,7 +45,6 @@ class SubjectQueries {
             PartnershipRepository partnershipRepository,
             PartRepository partRepository,
             SharedJourneys sharedJourneys) {
-        this.session = session;
         this.readModelQueries = readModelQueries;
         this.lotRepository = lotRepository;
 

@@ -24,14 +24,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Finds the sold items of the recalls in force, in the open database of their brand. */
 @Dependent
 class RecalledSaleQueries {
     private record Found(long recall, String ref, Run.Span items, SaleQueries.Sale sale) {}
 
-    private final Session session;
     private final ReadModelQueries readModelQueries;
     private final ProductRepository productRepository;
     private final RecallQueries recallQueries;
@@ -41,14 +39,12 @@ class RecalledSaleQueries {
 
     @Inject
     RecalledSaleQueries(
-            Session session,
             ReadModelQueries readModelQueries,
             ProductRepository productRepository,
             RecallQueries recallQueries,
             OpeningRepository openingRepository,
             SaleQueries saleQueries,
             UnitRepository unitRepository) {
-        this.session = session;
         this.readModelQueries = readModelQueries;
         this.productRepository = productRepository;
         this.recallQueries = recallQueries;

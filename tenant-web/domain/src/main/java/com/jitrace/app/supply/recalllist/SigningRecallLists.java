@@ -87,7 +87,7 @@ public class SigningRecallLists {
                 .toString();
         SecretKey key = SecretKey.ofSeed(unitOfWork.readDatabaseOf(
                 brand,
-                () -> keyring.seed(brand, keyRepository.findPartyKey(party.id()).orElse(null))));
+                () -> keyring.seed(brand, keyRepository.findPartyKey(party.id()).orElseThrow())));
         return new SignedList(
                 party.id(),
                 list,

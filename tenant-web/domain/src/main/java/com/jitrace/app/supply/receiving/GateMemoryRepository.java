@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
-/** Reads and writes where parts stand at the gates, in the caller's transaction. A caller that decides holds {@link DecisionLog#lock}. */
+/** Reads and writes where parts stand at the gates, in the caller's transaction. A caller that decides holds the lock of all gates. */
 @Dependent
 class GateMemoryRepository {
     /**

@@ -13,12 +13,10 @@ import com.jitrace.app.supply.part.PartDrawRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
-import org.hibernate.Session;
 
 /** Stores the batch of a sheet's new parts, in the manufacturer's open database. Refusals are thrown as {@link RolledBack}. */
 @Dependent
 class SheetBatchRepository {
-    private final Session session;
     private final QuotaReservation reserving;
     private final IssuingCodes issuing;
     private final AdoptingLabels adopting;
@@ -28,14 +26,12 @@ class SheetBatchRepository {
 
     @Inject
     SheetBatchRepository(
-            Session session,
             QuotaReservation reserving,
             IssuingCodes issuing,
             AdoptingLabels adopting,
             Allotments allotments,
             CodeBatchRepository codeBatchRepository,
             PartDrawRepository partDrawRepository) {
-        this.session = session;
         this.reserving = reserving;
         this.issuing = issuing;
         this.adopting = adopting;

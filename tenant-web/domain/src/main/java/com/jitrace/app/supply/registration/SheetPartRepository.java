@@ -14,19 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Stores the records and repeated deliveries of a sheet's parts, in the manufacturer's open database. */
 @Dependent
 class SheetPartRepository {
-    private final Session session;
     private final SheetRecordQueries stored;
     private final WritingRecords records;
     private final Outbox outbox;
 
     @Inject
-    SheetPartRepository(Session session, SheetRecordQueries stored, WritingRecords records, Outbox outbox) {
-        this.session = session;
+    SheetPartRepository(SheetRecordQueries stored, WritingRecords records, Outbox outbox) {
         this.stored = stored;
         this.records = records;
         this.outbox = outbox;

@@ -18,12 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hibernate.Session;
 
 /** Reads what is stored of the parts in a sheet, in the manufacturer's open database. */
 @Dependent
 class SheetRecordQueries {
-    private final Session session;
     private final ReadModelQueries readModelQueries;
     private final AdoptingLabels adopting;
     private final MakerQueries makerQueries;
@@ -31,12 +29,10 @@ class SheetRecordQueries {
 
     @Inject
     SheetRecordQueries(
-            Session session,
             ReadModelQueries readModelQueries,
             AdoptingLabels adopting,
             MakerQueries makerQueries,
             PartRepository partRepository) {
-        this.session = session;
         this.readModelQueries = readModelQueries;
         this.adopting = adopting;
         this.makerQueries = makerQueries;

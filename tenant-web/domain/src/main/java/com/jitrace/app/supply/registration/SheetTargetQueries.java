@@ -10,12 +10,10 @@ import com.jitrace.app.supply.part.PartRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Reads a supplier's grant with its part number, in the manufacturer's open database. */
 @Dependent
 class SheetTargetQueries {
-    private final Session session;
     private final Allotments allotments;
     private final Mandates mandates;
 
@@ -26,14 +24,12 @@ class SheetTargetQueries {
 
     @Inject
     SheetTargetQueries(
-            Session session,
             Allotments allotments,
             Mandates mandates,
             ProductRepository productRepository,
             PartnershipRepository partnershipRepository,
             PartAllotmentRepository partAllotmentRepository,
             PartRepository partRepository) {
-        this.session = session;
         this.allotments = allotments;
         this.mandates = mandates;
 

@@ -8,12 +8,10 @@ import com.jitrace.app.supply.registration.SupplierSheetService.SheetState;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import org.hibernate.Session;
 
 /** Adds names and the state on the chain to a sheet, in the manufacturer's open database. */
 @Dependent
 class SupplierSheetQueries {
-    private final Session session;
 
     private final ProductRepository productRepository;
     private final PartnershipRepository partnershipRepository;
@@ -21,11 +19,9 @@ class SupplierSheetQueries {
 
     @Inject
     SupplierSheetQueries(
-            Session session,
             ProductRepository productRepository,
             PartnershipRepository partnershipRepository,
             OutboxRepository outboxRepository) {
-        this.session = session;
 
         this.productRepository = productRepository;
         this.partnershipRepository = partnershipRepository;

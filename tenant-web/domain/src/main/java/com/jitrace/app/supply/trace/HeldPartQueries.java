@@ -13,7 +13,6 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.hibernate.Session;
 
 /** Reads which items are held, and where they are, in the manufacturer's open database. */
 @Dependent
@@ -21,18 +20,12 @@ class HeldPartQueries {
     private static final Set<String> NOT_IN_STORE =
             Set.of("", ItemState.ISSUED, ItemState.CANCELLED, ItemState.DESTROYED);
 
-    private final Session session;
     private final ReadModelQueries readModelQueries;
     private final PartHoldRepository partHoldRepository;
     private final PartQueries partQueries;
 
     @Inject
-    HeldPartQueries(
-            Session session,
-            ReadModelQueries readModelQueries,
-            PartHoldRepository partHoldRepository,
-            PartQueries partQueries) {
-        this.session = session;
+    HeldPartQueries(ReadModelQueries readModelQueries, PartHoldRepository partHoldRepository, PartQueries partQueries) {
         this.readModelQueries = readModelQueries;
         this.partHoldRepository = partHoldRepository;
         this.partQueries = partQueries;
