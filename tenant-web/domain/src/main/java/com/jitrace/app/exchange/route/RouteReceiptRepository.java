@@ -11,11 +11,14 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** The table of receipts, in one session. */
+/** The receipts of routes in the open database. */
 @Dependent
 class RouteReceiptRepository {
+
+    private static final int ROWS_MAX = 50;
 
     private final Session session;
 
@@ -25,18 +28,14 @@ class RouteReceiptRepository {
     }
 
     Optional<RouteReceipt> find(String id) {
-        return list(Sql.of("id = ?", Sql.ascii(id)), 0).stream().findFirst();
+        return newest(Sql.of("id = ?", Sql.ascii(id))).stream().findFirst();
     }
 
-    List<RouteReceipt> list(Sql condition, int offset) {
-        return where(Sql.of(
-                "? ORDER BY changed_at DESC, id DESC LIMIT ? OFFSET ?",
-                condition,
-                ManagingRoutes.RECEIPTS_LISTED_MAX,
-                offset));
+    private List<RouteReceipt> newest(Sql condition) {
+        return where(Sql.of("? ORDER BY changed_at DESC, id DESC LIMIT ?", condition, ROWS_MAX));
     }
 
-    List<RouteReceipt> where(Sql conditionAndOrder) {
+    private List<RouteReceipt> where(Sql conditionAndOrder) {
         return Sql.of("SELECT * FROM route_receipt WHERE ?", conditionAndOrder)
                 .list(session, RouteReceiptRepository::read);
     }
@@ -93,10 +92,6 @@ class RouteReceiptRepository {
                 .execute(session);
     }
 
-    List<RouteReceipt> ofRoute(String routeId, boolean failedOnly, int offset) {
-        return this.list(Sql.of("route_id = ?", Sql.ascii(routeId)).andIf(failedOnly, "state = 'FAILED'"), offset);
-    }
-
     ListRows<String> pageIds(String routeId, ListQuery query, boolean failedOnly) {
         SqlList list = new SqlList(
                         "id",
@@ -115,7 +110,7 @@ class RouteReceiptRepository {
     }
 
     List<RouteReceipt> findInOrder(List<String> ids) {
-        return this.where(SqlList.inOrder("id", ids));
+        return where(SqlList.inOrder("id", ids));
     }
 
     long countQueued(String routeId) {
@@ -124,10 +119,13 @@ class RouteReceiptRepository {
     }
 
     List<RouteReceipt> inState(String routeId, DocumentOutcome.State state) {
-        return this.list(Sql.of("route_id = ? AND state = ?", routeId, state.name()), 0);
+        return newest(Sql.of("route_id = ? AND state = ?", routeId, state.name()));
     }
 
-    List<RouteReceipt> unsettled(String condition, String routeId) {
-        return this.list(Sql.of("route_id = ? AND " + condition, routeId), 0);
+    /** Some of each kind, so that many of one do not hide the others. */
+    List<RouteReceipt> unsettled(String routeId) {
+        return Stream.of("state IN ('QUEUED', 'PENDING')", "state = 'WAITING'", "state = 'FAILED' AND capture <> ''")
+                .flatMap(condition -> newest(Sql.of("route_id = ? AND " + condition, routeId)).stream())
+                .toList();
     }
 }

@@ -5,7 +5,6 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,25 +16,24 @@ import java.util.Optional;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ListingWebhooks {
-    public static final int MESSAGES_MAX = 50;
 
     /** @param failed the number of messages that were given up */
     public record Listed(Webhook webhook, long pending, long failed) {}
 
     private final Databases databases;
     private final Team team;
-    private final WebhookMessageRepository.Factory webhookMessageRepositoryFactory;
+    private final WebhookMessageRepository webhookMessageRepository;
     private final WebhookRepository webhookRepository;
 
     @Inject
     ListingWebhooks(
             Databases databases,
             Team team,
-            WebhookMessageRepository.Factory webhookMessageRepositoryFactory,
+            WebhookMessageRepository webhookMessageRepository,
             WebhookRepository webhookRepository) {
         this.databases = databases;
         this.team = team;
-        this.webhookMessageRepositoryFactory = webhookMessageRepositoryFactory;
+        this.webhookMessageRepository = webhookMessageRepository;
         this.webhookRepository = webhookRepository;
     }
 
@@ -57,30 +55,19 @@ public class ListingWebhooks {
     }
 
     private Listed listed(Webhook webhook) {
-        WebhookMessageRepository messages = webhookMessageRepositoryFactory.create(webhook.id());
+
         return new Listed(
-                webhook, messages.count(LoggedMessage.State.PENDING), messages.count(LoggedMessage.State.FAILED));
+                webhook,
+                webhookMessageRepository.count(webhook.id(), LoggedMessage.State.PENDING),
+                webhookMessageRepository.count(webhook.id(), LoggedMessage.State.FAILED));
     }
 
     /** Newest first. */
-    public List<LoggedMessage> log(String id, Optional<LoggedMessage.State> state, int offset) {
-
-        return databases.inTransaction(
-                team.leader().organisation(),
-                () -> webhookMessageRepositoryFactory
-                        .create(AsciiColumn.searchValue(id))
-                        .log(states(state), offset, MESSAGES_MAX));
-    }
-
     public ListRows<LoggedMessage> log(String id, Optional<LoggedMessage.State> state, ListQuery query) {
         OrganisationId own = team.leader().organisation();
         return databases
-                .inTransaction(
-                        own,
-                        () -> webhookMessageRepositoryFactory
-                                .create(AsciiColumn.searchValue(id))
-                                .numbers(states(state), query))
-                .load(numbers -> databases.inTransaction(own, () -> webhookRepository.loggedInOrder(id, numbers)));
+                .inTransaction(own, () -> webhookMessageRepository.numbers(id, states(state), query))
+                .load(numbers -> databases.inTransaction(own, () -> webhookMessageRepository.findInOrder(numbers)));
     }
 
     private static List<LoggedMessage.State> states(Optional<LoggedMessage.State> only) {

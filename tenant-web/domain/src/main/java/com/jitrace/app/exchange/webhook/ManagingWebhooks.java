@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.event.DomainEventRepository;
+import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.outbound.OutboundGuard;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,30 +33,30 @@ public class ManagingWebhooks {
     private final WebhookChanges changes;
     private final MessageQueue queue;
     private final OutboundGuard guard;
-    private final DomainEventRepository domainEventRepository;
+    private final EventLog eventLog;
     private final ChatRepository chatRepository;
     private final Clock clock;
-    private final WebhookQueries webhookQueries;
     private final WebhookRepository webhookRepository;
+    private final WebhookMessageRepository webhookMessageRepository;
 
     @Inject
     ManagingWebhooks(
             WebhookChanges changes,
             MessageQueue queue,
             OutboundGuard guard,
-            DomainEventRepository domainEventRepository,
+            EventLog eventLog,
             ChatRepository chatRepository,
             Clock clock,
-            WebhookQueries webhookQueries,
-            WebhookRepository webhookRepository) {
+            WebhookRepository webhookRepository,
+            WebhookMessageRepository webhookMessageRepository) {
         this.changes = changes;
         this.queue = queue;
         this.guard = guard;
-        this.domainEventRepository = domainEventRepository;
+        this.eventLog = eventLog;
         this.chatRepository = chatRepository;
         this.clock = clock;
-        this.webhookQueries = webhookQueries;
         this.webhookRepository = webhookRepository;
+        this.webhookMessageRepository = webhookMessageRepository;
     }
 
     /** It gets the events from now on. */
@@ -66,7 +66,7 @@ public class ManagingWebhooks {
         if (fault.isPresent()) {
             return fault.get();
         }
-        long afterEvent = domainEventRepository.lastNumber(admin.organisation());
+        long afterEvent = eventLog.lastNumber(admin.organisation());
         return changes.add(admin, form, grantor -> queue.open(grantor, Webhook.Source.EVENTS, form, afterEvent))
                 .<Outcome>map(opened -> new Added(opened.id(), opened.secret()))
                 .orElse(new NotSaved("", "webhook.too-many"));
@@ -132,12 +132,7 @@ public class ManagingWebhooks {
         Grantor grantor = changes.grantor(admin);
         boolean found = changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
                     WebhookForm form = change.apply(webhook);
-                    webhookRepository.set(
-                            id,
-                            "label = ?, url = ?, types = ?",
-                            form.name(),
-                            form.url(),
-                            String.join("\n", form.types()));
+                    webhookRepository.change(id, form);
                     return restart(grantor, webhook);
                 })
                 .isPresent();
@@ -162,20 +157,20 @@ public class ManagingWebhooks {
         SignedIn admin = changes.administrator();
         Grantor grantor = changes.grantor(admin);
         return changes.apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
-                    webhookRepository.set(id, "state = 'ON'");
+                    webhookRepository.setState(id, Webhook.State.ON);
                     return restart(grantor, webhook);
                 })
                 .isPresent();
     }
 
     private long restart(Grantor grantor, Webhook webhook) {
-        webhookQueries.restart(webhook.id(), grantor);
-        return webhookRepository.resendPending(webhook.id(), clock.millis());
+        webhookRepository.restart(webhook.id(), grantor);
+        return webhookMessageRepository.requeuePending(webhook.id(), clock.millis());
     }
 
     public boolean switchOff(String id) {
         return changes.apply(changes.administrator(), id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
-                    webhookRepository.set(id, "state = 'OFF'");
+                    webhookRepository.setState(id, Webhook.State.OFF);
                     return true;
                 })
                 .isPresent();

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.background.BackgroundWork;
 import com.jitrace.app.organisation.background.NextTurn;
 import com.jitrace.app.organisation.background.Turn;
 import com.jitrace.app.organisation.background.WorkKind;
-import com.jitrace.app.organisation.event.DomainEventRepository;
+import com.jitrace.app.organisation.event.EventLog;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -27,34 +27,34 @@ class WebhookSender implements BackgroundWork {
 
     private final Set<String> running = ConcurrentHashMap.newKeySet();
     private final Databases databases;
-    private final DomainEventRepository domainEventRepository;
+    private final EventLog eventLog;
     private final WebhookRights rights;
     private final SendingMessages sending;
     private final Clock clock;
     private final DueWebhooks due;
     private final RandomGenerator random;
-    private final WebhookMessageRepository.Factory webhookMessageRepositoryFactory;
+    private final WebhookMessageRepository webhookMessageRepository;
     private final WebhookRepository webhookRepository;
 
     @Inject
     WebhookSender(
             Databases databases,
-            DomainEventRepository domainEventRepository,
+            EventLog eventLog,
             WebhookRights rights,
             SendingMessages sending,
             Clock clock,
             DueWebhooks due,
             RandomGenerator random,
-            WebhookMessageRepository.Factory webhookMessageRepositoryFactory,
+            WebhookMessageRepository webhookMessageRepository,
             WebhookRepository webhookRepository) {
         this.databases = databases;
-        this.domainEventRepository = domainEventRepository;
+        this.eventLog = eventLog;
         this.rights = rights;
         this.sending = sending;
         this.clock = clock;
         this.due = due;
         this.random = random;
-        this.webhookMessageRepositoryFactory = webhookMessageRepositoryFactory;
+        this.webhookMessageRepository = webhookMessageRepository;
         this.webhookRepository = webhookRepository;
     }
 
@@ -101,17 +101,15 @@ class WebhookSender implements BackgroundWork {
     }
 
     private void collect(OrganisationId organisation, Webhook webhook) {
-        List<StoredEvent> events =
-                domainEventRepository.after(organisation, webhook.eventNumber(), Set.of(), EVENTS_PER_STEP_MAX);
+        List<StoredEvent> events = eventLog.after(organisation, webhook.eventNumber(), Set.of(), EVENTS_PER_STEP_MAX);
         List<NewMessage> messages = events.stream()
                 .filter(event -> webhook.wants(event.type()))
                 .map(NewMessage::of)
                 .toList();
         if (!events.isEmpty()) {
             ifUnchanged(organisation, webhook, () -> {
-                webhookMessageRepositoryFactory.create(webhook.id()).add(messages, clock.millis());
-                webhookRepository.set(
-                        webhook.id(), "event_number = ?", events.getLast().number());
+                webhookMessageRepository.add(webhook.id(), messages, clock.millis());
+                webhookRepository.setEventNumber(webhook.id(), events.getLast().number());
             });
         }
     }

@@ -186,8 +186,11 @@ public class TransportRepository {
 
     /** Empty without a link that lasts beyond this time. */
     Optional<Grantor> linkMaker(String id, long now) {
-        return Sql.of("SELECT " + Grantor.COLUMNS + " FROM transport WHERE id = ? AND link_until > ?", id, now)
-                .first(session, Grantor::read);
+        return Sql.of(
+                        "SELECT " + GrantorFactQueries.COLUMNS + " FROM transport WHERE id = ? AND link_until > ?",
+                        id,
+                        now)
+                .first(session, GrantorFactQueries::read);
     }
 
     public void endAllLinks() {

@@ -1,9 +1,9 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.persistence.LockModeType;
 import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
@@ -35,11 +35,11 @@ class ApiKeyRepository {
     }
 
     Optional<ApiKey> lockAmong(List<ApiKey> among, String id) {
-        session.clear(); // the row is read again under the lock
+
         return among.stream()
                 .filter(key -> key.id().equals(id))
                 .findFirst()
-                .map(key -> session.find(ApiKey.class, key.hash(), LockModeType.PESSIMISTIC_WRITE));
+                .flatMap(key -> RowLocks.lock(session, ApiKey.class, key.hash()));
     }
 
     List<ApiKey> ofAccounts(List<String> owners) {
@@ -58,14 +58,32 @@ class ApiKeyRepository {
         session.persist(apiKey);
     }
 
-    Optional<ApiKey> find(String id) {
-        return Optional.ofNullable(session.find(ApiKey.class, id));
+    Optional<ApiKey> find(String hash) {
+        return Optional.ofNullable(session.find(ApiKey.class, hash));
     }
 
-    int noteUse(long now, String hash) {
+    int noteUse(String hash, long now) {
         return session.createMutationQuery("update ApiKey k set k.usedAt = :now where k.hash = :hash")
                 .setParameter("now", now)
                 .setParameter("hash", hash)
                 .executeUpdate();
+    }
+
+    Optional<String> hashOf(String id) {
+        return Sql.of("SELECT hash FROM api_key WHERE id = ?", id).first(session, row -> row.getString("hash"));
+    }
+
+    Optional<String> idOf(String hash) {
+        return Sql.of("SELECT id FROM api_key WHERE hash = ?", hash).first(session, row -> row.getString("id"));
+    }
+
+    /** The id of the key that has replaced this one. */
+    Optional<String> successorOf(String id) {
+        return Sql.of("SELECT successor FROM api_key WHERE id = ? AND successor <> ''", id)
+                .first(session, row -> row.getString("successor"));
+    }
+
+    void eraseLabels(String accountId) {
+        Sql.of("UPDATE api_key SET label = '' WHERE account_id = ?", accountId).execute(session);
     }
 }

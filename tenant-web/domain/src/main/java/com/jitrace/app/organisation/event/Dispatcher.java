@@ -15,7 +15,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.hibernate.Session;
 
 /** Delivers an organisation's events to the subscribers. One web node at a time delivers to a subscriber. */
 @ApplicationScoped
@@ -34,8 +33,8 @@ class Dispatcher implements BackgroundWork, Chore {
     private final WebNode node;
     private final Clock clock;
     private final WorkRunner runner;
-    private final Session session;
     private final EventCursorRepository eventCursorRepository;
+    private final EventLog eventLog;
 
     @Inject
     Dispatcher(
@@ -45,16 +44,16 @@ class Dispatcher implements BackgroundWork, Chore {
             WebNode node,
             Clock clock,
             WorkRunner runner,
-            Session session,
-            EventCursorRepository eventCursorRepository) {
+            EventCursorRepository eventCursorRepository,
+            EventLog eventLog) {
         this.databases = databases;
         this.domainEventRepository = domainEventRepository;
         this.subscribers = subscribers;
         this.node = node;
         this.clock = clock;
         this.runner = runner;
-        this.session = session;
         this.eventCursorRepository = eventCursorRepository;
+        this.eventLog = eventLog;
     }
 
     @Override
@@ -76,7 +75,7 @@ class Dispatcher implements BackgroundWork, Chore {
     public NextTurn takeTurn(Turn turn) {
         OrganisationId organisation = turn.organisation();
         if (databases.readOnly(organisation, domainEventRepository::hasNewEvents)) {
-            domainEventRepository.numberNewEvents(organisation);
+            eventLog.numberNewEvents(organisation);
         }
         boolean more = false;
         for (Subscriber subscriber : databases.readOnly(organisation, () -> subscribers.due(clock.millis()))) {
@@ -143,7 +142,6 @@ class Dispatcher implements BackgroundWork, Chore {
     }
 
     private Subscription subscription(Subscriber subscriber) {
-        return new Subscription(
-                domainEventRepository, eventCursorRepository, session, subscriber, node, clock.millis());
+        return new Subscription(domainEventRepository, eventCursorRepository, subscriber, node, clock.millis());
     }
 }

@@ -1,29 +1,27 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.supply.part.PartChainQueries;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.supply.part.StoredSeal;
 import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
 import org.hibernate.Session;
 
-/** What this package reads from the tables of others. */
+/** Reads makers' records, and copies them from one database to another. */
 @Dependent
 class RegistrationQueries {
     /** A record with the openings of its sealed values. */
     record Copy(StoredRecord record, List<StoredSeal> seals) {}
 
     private final Session session;
-    private final PartChainQueries partChainQueries;
     private final PartRepository partRepository;
 
     @Inject
-    RegistrationQueries(Session session, PartChainQueries partChainQueries, PartRepository partRepository) {
+    RegistrationQueries(Session session, PartRepository partRepository) {
         this.session = session;
-        this.partChainQueries = partChainQueries;
         this.partRepository = partRepository;
     }
 
@@ -38,14 +36,14 @@ class RegistrationQueries {
                 .setParameter("last", span.last())
                 .list()
                 .stream()
-                .filter(stored -> !partChainQueries.refused(stored))
+                .filter(stored -> !partRepository.isRefused(stored))
                 .map(StoredRecord::commitment)
                 .toList();
     }
 
     List<Copy> copies(List<String> commitments) {
 
-        return session.byMultipleIds(StoredRecord.class).multiLoad(commitments).stream()
+        return session.findMultiple(StoredRecord.class, commitments).stream()
                 .map(stored -> new Copy(
                         stored.copy(),
                         partRepository.seals(stored).stream()
@@ -74,14 +72,14 @@ class RegistrationQueries {
                         "select r.firstIndex, r.lastIndex from StoredRecord r where r.ref = :ref and r.firstIndex <= :last"
                                 + " and r.lastIndex >= :first and not exists (select o.id from OutboxRow o"
                                 + " where o.id = r.outboxId and o.state = :refused)",
-                        Object[].class)
+                        Run.Span.class)
                 .setParameter("ref", within.ref())
                 .setParameter("first", within.first())
                 .setParameter("last", within.last())
                 .setParameter("refused", OutboxRow.State.REFUSED)
                 .list()
                 .stream()
-                .map(row -> new WritingRecords.Span(within.ref(), (Integer) row[0], (Integer) row[1]))
+                .map(span -> new WritingRecords.Span(within.ref(), span.first(), span.last()))
                 .toList();
     }
 }
