@@ -22,7 +22,8 @@ public final class TableOwners {
     private static final String READ_MODEL_PREFIX = "rm_";
     private static final Pattern DECLARED = Pattern.compile("DatabaseTable\\s*\\.of\\w+\\(\\s*\"(\\w+)\"");
     private static final Pattern WORD = Pattern.compile("\\w+");
-    private static final Pattern CHANGED = Pattern.compile("\\b(?:INTO|UPDATE|DELETE (?:\\w+ )?FROM)\\s+(\\w+)");
+    private static final Pattern CHANGED =
+            Pattern.compile("\\b(?:INTO|(?<!KEY )UPDATE|DELETE (?:\\w+ )?FROM)\\s+(\\w+)");
 
     private record Source(String packageName, String text) {
         String area() {

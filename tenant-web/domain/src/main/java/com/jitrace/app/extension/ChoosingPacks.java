@@ -4,14 +4,11 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,10 +84,5 @@ public class ChoosingPacks {
             packCursorRepository.followChoices(packs.of().own().file());
             return new ListOutcome.Stored(List.of(choice.pack()), 0, 1, List.of());
         });
-    }
-
-    @Produces
-    static FeatureUse useOfPackChoice() {
-        return new FeatureUse(Feature.PACKS, "SELECT 1 FROM pack_choice");
     }
 }

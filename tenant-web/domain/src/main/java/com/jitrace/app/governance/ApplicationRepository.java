@@ -3,6 +3,7 @@ package com.jitrace.app.governance;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
@@ -13,7 +14,7 @@ import org.hibernate.Session;
 
 /** The applications to join the platform, in the control database. */
 @Dependent
-class ApplicationRepository {
+class ApplicationRepository implements RestoredControlLinks {
 
     private final Session session;
 
@@ -87,5 +88,16 @@ class ApplicationRepository {
         return session.createQuery("from Application a where a.keyHash = :hash", Application.class)
                 .setParameter("hash", Secrets.sha256(key))
                 .uniqueResultOptional();
+    }
+
+    @Override
+    public void endAfterRestore(OrganisationId organisation, long now) {
+        // an application's link opens the first account again if the restore has left none enabled
+        Sql.of(
+                        "UPDATE application SET key_hash = NULL WHERE EXISTS (SELECT 1 FROM account WHERE organisation_id = ?)"
+                                + " AND proposal_id IN (SELECT id FROM proposal WHERE kind = 'BRAND' AND content LIKE ?)",
+                        organisation.value(),
+                        Sql.containing("\"organisation\":\"" + organisation.value()))
+                .execute(session);
     }
 }

@@ -1,37 +1,9 @@
 package com.jitrace.app.leaving;
 
-import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.channel.casefacts.VisitedItemQueries;
-import com.jitrace.app.consumer.campaign.Campaign;
-import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
-import com.jitrace.app.consumer.service.ServicePartRepository;
-import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository;
-import com.jitrace.app.consumer.unsealing.UnsealingRepository;
-import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
-import com.jitrace.app.extension.ruleset.RuleSetRepository;
-import com.jitrace.app.goods.adoption.AdoptedSerials;
-import com.jitrace.app.goods.arrival.ArrivalQueries;
-import com.jitrace.app.goods.code.HiddenCodeRangeRepository;
-import com.jitrace.app.goods.firstlabel.FirstLabel;
-import com.jitrace.app.goods.lot.MaterialRepository;
-import com.jitrace.app.goods.mark.GoodsMarkRepository;
-import com.jitrace.app.goods.translation.BrandPhraseRepository;
-import com.jitrace.app.goods.transport.TransportRepository;
-import com.jitrace.app.governance.territory.TerritoryRow;
-import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.organisation.importing.FileLayoutRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.passport.author.PassportPermit;
-import com.jitrace.app.passport.version.PassportDraft;
-import com.jitrace.app.supply.attachment.FileAttachment;
-import com.jitrace.app.supply.consent.SupplyConsent;
-import com.jitrace.app.supply.link.SupplyShipmentRepository;
-import com.jitrace.app.supply.purchasing.OrderLinkRepository;
-import com.jitrace.app.supply.receiving.WaitingScanRepository;
-import com.jitrace.app.supply.registration.SupplierSheetRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.RunRepository;
 import jakarta.enterprise.context.Dependent;
@@ -47,59 +19,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.hibernate.Session;
 
 /** Writes an organisation's tables as JSON Lines, each in many short transactions. */
 record TableExportQueries(Session session, Databases databases, OrganisationId organisation, ExportZip zip) {
-    private static final List<String> LISTED = List.of("""
-            customer_state brand_field pack_choice pack_finding route route_receipt shop_order
-            lost_record restore_review rm_own_key
-            case_entry case_photo case_question case_question_item case_report label_design print_order
-            approval_request bench_step bill_line bill_of_material brand_words check_day code_batch code_download
-            delivery_report despatch despatch_entry discrepancy document item_check media_file file_import opening outbox part_allotment
-            part_draw part_hold part_number part_order part_record part_seal part_specification partner
-            partner_addressee problem_report product product_draft product_version production_lot quality_claim
-            quality_notice quality_notice_item quality_notice_step quality_notice_telling recall_answer receiving_gate
-            receiving_gate_part receiving_part receiving_scan report_answer report_photo rm_run security_event
-            sscc_serial unit_label brand_news warranty workshop service_entry
-            brand_colour site site_staff console_zone passport_version passport_grant epcis_event epcis_anchor epcis_query
-            alert_threshold item_check_day item_check_sum item_sighting refused_attempt tag_range tag_tap""".split("\\s"));
-
-    /** A table is exported only when it is named here or by its owner, so that a new one with secrets is not given out unseen. */
-    static final List<String> NAMES = Stream.of(
-                    LISTED,
-                    Campaign.EXPORTED_TABLES,
-                    RuleSetRepository.EXPORTED_TABLES,
-                    UnsealingRepository.EXPORTED_TABLES,
-                    UnsealingCheckRepository.EXPORTED_TABLES,
-                    FirstLabel.EXPORTED_TABLES,
-                    MonthlyReport.EXPORTED_TABLES,
-                    BrandPhraseRepository.EXPORTED_TABLES,
-                    HiddenCodeRangeRepository.EXPORTED_TABLES,
-                    AlertRepository.EXPORTED_TABLES,
-                    SupplyShipmentRepository.EXPORTED_TABLES,
-                    SupplyConsent.EXPORTED_TABLES,
-                    TerritoryRow.EXPORTED_TABLES,
-                    CityCheckQueries.EXPORTED_TABLES,
-                    VisitedItemQueries.EXPORTED_TABLES,
-                    AdoptedSerials.EXPORTED_TABLES,
-                    HandlingOpenEvents.EXPORTED_TABLES,
-                    ArrivalQueries.EXPORTED_TABLES,
-                    MaterialRepository.EXPORTED_TABLES,
-                    PassportDraft.EXPORTED_TABLES,
-                    PassportPermit.EXPORTED_TABLES,
-                    TransportRepository.EXPORTED_TABLES,
-                    FileAttachment.EXPORTED_TABLES,
-                    SupplierSheetRepository.EXPORTED_TABLES,
-                    OrderLinkRepository.EXPORTED_TABLES,
-                    WaitingScanRepository.EXPORTED_TABLES,
-                    ServicePartRepository.EXPORTED_TABLES,
-                    FileLayoutRepository.EXPORTED_TABLES,
-                    GoodsMarkRepository.EXPORTED_TABLES)
-            .flatMap(List::stream)
-            .toList();
-
     private static final Set<String> COLUMNS_LEFT_OUT = Set.of(
             "wrapped_key",
             "token_hash",

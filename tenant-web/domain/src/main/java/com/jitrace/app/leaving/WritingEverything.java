@@ -10,6 +10,7 @@ import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.job.SecretResult;
+import com.jitrace.app.organisation.schema.TableCatalogue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.IssuedCodeQueries;
@@ -40,6 +41,7 @@ class WritingEverything implements JobHandler {
     private final TableExportQueries.Factory tableExportQueriesFactory;
     private final ItemHistoryQueries itemHistoryQueries;
     private final IssuedCodeQueries issuedCodeQueries;
+    private final TableCatalogue tableCatalogue;
 
     @Inject
     WritingEverything(
@@ -54,7 +56,9 @@ class WritingEverything implements JobHandler {
             ExportQueries exportQueries,
             TableExportQueries.Factory tableExportQueriesFactory,
             ItemHistoryQueries itemHistoryQueries,
-            IssuedCodeQueries issuedCodeQueries) {
+            IssuedCodeQueries issuedCodeQueries,
+            TableCatalogue tableCatalogue) {
+        this.tableCatalogue = tableCatalogue;
         this.issuedCodeQueries = issuedCodeQueries;
         this.site = site;
         this.databases = databases;
@@ -88,11 +92,11 @@ class WritingEverything implements JobHandler {
         }
         SecretResult result = new SecretResult(run);
         ExportZip zip = new ExportZip(
-                run, result.open(), siteCodes + TableExportQueries.NAMES.size() + batches.size() + FURTHER_STEPS);
+                run, result.open(), siteCodes + tableCatalogue.exported().size() + batches.size() + FURTHER_STEPS);
         try (zip) {
             TableExportQueries tables = tableExportQueriesFactory.create(databases, own, zip);
             tables.writeAccounts();
-            for (String table : TableExportQueries.NAMES) {
+            for (String table : tableCatalogue.exported()) {
                 tables.write(table);
                 zip.stepDone();
             }

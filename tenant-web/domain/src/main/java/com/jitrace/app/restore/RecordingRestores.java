@@ -6,19 +6,14 @@ import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.text.Minute;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 /** Writes a restore into an organisation's own database: review, security log, event, and what a newer chain had. */
 @ApplicationScoped
 class RecordingRestores {
-    static final Duration KEPT = Duration.ofDays(365);
     private final SecurityLog log;
     private final Events events;
     private final TakingInLostEntries lostEntries;
@@ -46,15 +41,5 @@ class RecordingRestores {
         }
         lostEntries.takeIn(organisation, restore, owners, gap);
         return true;
-    }
-
-    @Produces
-    static Term termOfReviews() {
-        return new Term("restore_review", List.of("restored_at"), "reviewed_at", "reviewed_at > 0", KEPT);
-    }
-
-    @Produces
-    static Term termOfLostRecords() {
-        return new Term("lost_record", List.of("id"), "restored_at", "TRUE", KEPT);
     }
 }

@@ -26,6 +26,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.TwoPersons;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.notification.Notifications;
+import com.jitrace.app.organisation.schema.TableCatalogue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -122,7 +123,8 @@ class LeavingIT {
         String passing =
                 ".*history.*|flyway.*|archive_entry|channel_sum.*|event_.*|domain_event|job|notice|last_place|listed_partner|partner_lock|packing_(station|file)|code_quota|code_read|outbox_lease|pack_cursor|read_model_rebuild|table_version|first_check|route_file|sent_proposal";
         assertThat(tables)
-                .filteredOn(table -> !TableExportQueries.NAMES.contains(table))
+                .filteredOn(table ->
+                        !APPLICATION.the(TableCatalogue.class).exported().contains(table))
                 .allMatch(table -> table.matches(String.join("|", secrets, asFiles, derived, passing)));
     }
 

@@ -18,9 +18,6 @@ import org.hibernate.Session;
 @Dependent
 public class AlertRepository {
 
-    /** These hold no secrets, and go whole into the organisation's export. */
-    public static final List<String> EXPORTED_TABLES = List.of("alert", "alert_code");
-
     /** For callers that cache what they read here. */
     public static final List<String> TABLES = List.of("alert", "alert_code");
 

@@ -11,9 +11,6 @@ import org.hibernate.Session;
 /** The items that a person of the brand bought or scanned at a seller, in the caller's transaction on the brand's database. */
 @Dependent
 public class VisitedItemQueries {
-    /** These hold no secrets, and go whole into the organisation's export. */
-    public static final List<String> EXPORTED_TABLES = List.of("case_item");
-
     private final Session session;
     private final ItemLineQueries itemLineQueries;
 

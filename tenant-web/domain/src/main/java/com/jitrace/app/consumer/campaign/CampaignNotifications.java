@@ -2,8 +2,6 @@ package com.jitrace.app.consumer.campaign;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.notification.Addressees;
 import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.notification.Notifying;
@@ -22,10 +20,5 @@ class CampaignNotifications {
     private static Notifier.Message message(VouchersUsedUp usedUp) {
         return Addressees.roles(Role.BRAND_ADMIN)
                 .get("vouchers-used-up", usedUp.title(), "/console/aftersales.xhtml?id=" + usedUp.campaign());
-    }
-
-    @Produces
-    static FeatureUse useOfCampaign() {
-        return new FeatureUse(Feature.AFTER_SALES, "SELECT 1 FROM campaign");
     }
 }

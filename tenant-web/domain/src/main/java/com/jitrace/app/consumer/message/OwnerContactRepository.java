@@ -2,6 +2,7 @@ package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.tenancy.RestoredLinks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertificationQueries;
 import com.jitrace.app.sync.readmodel.OwnerHistoryQueries;
@@ -19,7 +20,7 @@ import org.hibernate.Session;
 
 /** The table of contacts, in the caller's transaction on a brand's database. */
 @Dependent
-class OwnerContactRepository {
+class OwnerContactRepository implements RestoredLinks {
 
     private static final Sql OWNERSHIP_ENDED =
             OwnerHistoryQueries.hasEnded(Sql.of("c.ref"), Sql.of("c.item_index"), Sql.of("c.since_leaf"));
@@ -29,6 +30,13 @@ class OwnerContactRepository {
     @Inject
     OwnerContactRepository(Session session) {
         this.session = session;
+    }
+
+    @Override
+    public void endAfterRestore(long now) {
+        Sql.of("DELETE FROM owner_contact WHERE confirmed = FALSE").execute(session);
+        // warnings go on, because a missed recall does more harm than an unwanted message
+        Sql.of("UPDATE owner_contact SET news = FALSE").execute(session);
     }
 
     private static Sql about(ItemName item) {

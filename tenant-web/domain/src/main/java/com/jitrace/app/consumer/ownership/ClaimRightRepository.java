@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.organisation.tenancy.RestoredLinks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.chain.merkle.Hash;
@@ -10,7 +11,7 @@ import org.hibernate.Session;
 
 /** Who may register an item, where its hidden code alone does not decide. Use it within {@link OwnerRelay#alone}. */
 @Dependent
-public class ClaimRightRepository {
+public class ClaimRightRepository implements RestoredLinks {
     private final Session session;
 
     @Inject
@@ -54,6 +55,11 @@ public class ClaimRightRepository {
 
     boolean isReceipt(OwnableItem item, String code) {
         return has(item, Sql.of("receipt_hash = ? AND ?", hash(code), openReceipt(item)));
+    }
+
+    @Override
+    public void endAfterRestore(long now) {
+        Sql.of("UPDATE owner_claim_right SET receipt_until = 0").execute(session);
     }
 
     /** A receipt code ends with its time, its use, and the return or correction of its sale. */

@@ -2,6 +2,7 @@ package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.OrganisationRepository;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.readmodel.RightsQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -15,20 +16,20 @@ class LeftBrands {
     private final Databases databases;
     private final Organisations organisations;
     private final Clock clock;
-    private final OwnershipQueries ownershipQueries;
     private final RightsQueries rightsQueries;
+    private final OrganisationRepository organisationRepository;
 
     @Inject
     LeftBrands(
             Databases databases,
             Organisations organisations,
             Clock clock,
-            OwnershipQueries ownershipQueries,
-            RightsQueries rightsQueries) {
+            RightsQueries rightsQueries,
+            OrganisationRepository organisationRepository) {
+        this.organisationRepository = organisationRepository;
         this.databases = databases;
         this.organisations = organisations;
         this.clock = clock;
-        this.ownershipQueries = ownershipQueries;
         this.rightsQueries = rightsQueries;
     }
 
@@ -45,7 +46,7 @@ class LeftBrands {
     void noteCase(OwnableItem item) {
         if (hasNoLicence(item)) {
             databases.inControlTransaction(() -> {
-                ownershipQueries.noteLapsedCases(item.issued().brand());
+                organisationRepository.noteLapsedCases(item.issued().brand());
                 return true;
             });
         }
@@ -53,6 +54,6 @@ class LeftBrands {
 
     /** Those that may have cases. */
     List<OrganisationId> withCases() {
-        return databases.inControlTransaction(() -> ownershipQueries.brandsWithLapsedCases());
+        return databases.inControlTransaction(() -> organisationRepository.brandsWithLapsedCases());
     }
 }

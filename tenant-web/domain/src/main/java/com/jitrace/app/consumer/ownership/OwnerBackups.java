@@ -1,16 +1,12 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.upkeep.ControlTerm;
-import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.logging.Logger;
 
@@ -23,9 +19,6 @@ public class OwnerBackups {
     static final int SHARE_CHARACTERS_MAX = 512 << 10;
 
     static final int SHARE_DIGITS = 4;
-
-    /** Long, because a list is needed on the day when a phone is lost. */
-    private static final Duration UNUSED_KEPT = Duration.ofDays(3650);
 
     private static final Duration USE_NOTED_EACH = Duration.ofDays(1);
     private static final Logger LOG = Logger.getLogger(OwnerBackups.class.getName());
@@ -84,10 +77,5 @@ public class OwnerBackups {
 
     static String hash(String name) {
         return Hash.over(name.getBytes(StandardCharsets.UTF_8)).hex();
-    }
-
-    @Produces
-    static ControlTerm term() {
-        return new ControlTerm(new Term("owner_shelf", List.of("name_hash"), "used_at", "TRUE", UNUSED_KEPT));
     }
 }

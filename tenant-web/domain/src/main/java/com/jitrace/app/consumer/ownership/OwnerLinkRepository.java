@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.organisation.tenancy.RestoredLinks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.Dependent;
@@ -9,7 +10,7 @@ import org.hibernate.Session;
 
 /** Owners' proof links. A link that has ended has no words. */
 @Dependent
-class OwnerLinkRepository {
+class OwnerLinkRepository implements RestoredLinks {
     record LinkRow(ItemName item, String since, OwnerRequest request, String digits, long answeredAt) {}
 
     private final Session session;
@@ -73,5 +74,10 @@ class OwnerLinkRepository {
     void storeAnswer(String item, String digits, long now) {
         Sql.of("UPDATE owner_link SET digits = ?, answered_at = ? WHERE item = ?", digits, now, item)
                 .execute(session);
+    }
+
+    @Override
+    public void endAfterRestore(long now) {
+        Sql.of("DELETE FROM owner_link").execute(session);
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.organisation.tenancy.RestoredLinks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -8,7 +9,7 @@ import org.hibernate.Session;
 
 /** Owners' offers to hand an item on; an item has one at most. */
 @Dependent
-class OwnerOfferRepository {
+class OwnerOfferRepository implements RestoredLinks {
 
     private final Session session;
 
@@ -61,5 +62,10 @@ class OwnerOfferRepository {
                         taker.byTaker(),
                         item)
                 .execute(session);
+    }
+
+    @Override
+    public void endAfterRestore(long now) {
+        Sql.of("DELETE FROM owner_offer").execute(session);
     }
 }

@@ -1,14 +1,11 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxRow;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.util.List;
 import org.hibernate.Session;
 
-/** What cases about ownership need to know of the outbox and of brands that have left. */
+/** What cases about ownership need to know of the outbox . */
 @Dependent
 public class OwnershipQueries {
 
@@ -26,15 +23,5 @@ public class OwnershipQueries {
                 && announcement.state() != OutboxRow.State.REFUSED
                 && (announcement.height() == 0
                         || announcement.height() > item.verdict().record().height());
-    }
-
-    void noteLapsedCases(OrganisationId brand) {
-        Sql.of("UPDATE organisation SET lapsed_cases = 1 WHERE id = ?", brand.value())
-                .execute(session);
-    }
-
-    List<OrganisationId> brandsWithLapsedCases() {
-        return Sql.of("SELECT id FROM organisation WHERE kind = 'BRAND' AND (ended = 1 OR lapsed_cases = 1)")
-                .list(session, row -> new OrganisationId(row.getString("id")));
     }
 }

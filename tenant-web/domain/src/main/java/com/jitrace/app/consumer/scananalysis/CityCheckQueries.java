@@ -10,8 +10,6 @@ import org.hibernate.Session;
 /** Sums up the checks whose city is known, in the caller's transaction on the brand's database. The sums by region include them. */
 @Dependent
 public class CityCheckQueries {
-    public static final List<String> EXPORTED_TABLES = List.of("item_check_city");
-
     /** @param epochDay days since 1970, UTC */
     public record CityDay(long epochDay, String place, String division, int checks) {}
 

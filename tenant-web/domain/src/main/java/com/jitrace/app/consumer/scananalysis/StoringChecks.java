@@ -2,14 +2,11 @@ package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.key.DerivedKeys;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.LinkedHashMap;
@@ -115,10 +112,5 @@ public class StoringChecks {
                     score.level().name()));
         }
         return history;
-    }
-
-    @Produces
-    static FeatureUse useOfAlertThreshold() {
-        return new FeatureUse(Feature.THRESHOLDS, "SELECT 1 FROM alert_threshold");
     }
 }

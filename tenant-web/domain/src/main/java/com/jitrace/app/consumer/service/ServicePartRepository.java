@@ -9,8 +9,6 @@ import org.hibernate.Session;
 /** The parts that service entries have put in, in the brand's open database. */
 @Dependent
 public class ServicePartRepository {
-    public static final List<String> EXPORTED_TABLES = List.of("service_part");
-
     /**
      * @param newItem the brand's own item that went in, like 7F3KQ/12, or ""
      * @param boughtItem the bought part inside which the swap was, or ""; only then are the GTIN and the hashes of both labels filled

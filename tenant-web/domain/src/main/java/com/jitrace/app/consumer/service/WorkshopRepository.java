@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.service;
 
+import com.jitrace.app.organisation.tenancy.RestoredLinks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.RightsQueries;
 import jakarta.enterprise.context.Dependent;
@@ -9,7 +10,7 @@ import org.hibernate.Session;
 
 /** The partners that a brand has appointed as workshops. */
 @Dependent
-class WorkshopRepository {
+class WorkshopRepository implements RestoredLinks {
     private final Session session;
 
     @Inject
@@ -47,5 +48,10 @@ class WorkshopRepository {
 
     void dismiss(String party) {
         Sql.of("DELETE FROM workshop WHERE party_id = ?", party).execute(session);
+    }
+
+    @Override
+    public void endAfterRestore(long now) {
+        Sql.of("DELETE FROM workshop").execute(session);
     }
 }

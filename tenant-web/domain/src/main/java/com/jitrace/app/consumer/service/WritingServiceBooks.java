@@ -8,15 +8,12 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -181,20 +178,5 @@ public class WritingServiceBooks {
             serviceEntryRepository.withdraw(id);
             return Optional.empty();
         });
-    }
-
-    @Produces
-    static FeatureUse useOfServiceEntry() {
-        return new FeatureUse(Feature.SERVICE_BOOK, "SELECT 1 FROM service_entry");
-    }
-
-    @Produces
-    static FeatureUse useOfWorkshop() {
-        return new FeatureUse(Feature.SERVICE_BOOK, "SELECT 1 FROM workshop");
-    }
-
-    @Produces
-    static FeatureUse useOfWarranty() {
-        return new FeatureUse(Feature.AFTER_SALES, "SELECT 1 FROM warranty");
     }
 }

@@ -1,21 +1,14 @@
 package com.jitrace.app.consumer.unsealing;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.Dependent;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.List;
 import org.hibernate.Session;
 
 /** The days and places at which strangers checked opened items, in the open database of a brand. */
 @Dependent
 public class UnsealingCheckRepository {
-
-    public static final List<String> EXPORTED_TABLES = List.of("unsealing_check");
-
-    private static final Duration KEPT = Duration.ofDays(400);
 
     /**
      * @param dayStart of its day in UTC, in milliseconds since 1970
@@ -60,11 +53,5 @@ public class UnsealingCheckRepository {
     public void delete(String ref, int index) {
         Sql.of("DELETE FROM unsealing_check WHERE ref = ? AND item_index = ?", ref, index)
                 .execute(session);
-    }
-
-    @Produces
-    static Term term() {
-        return new Term(
-                "unsealing_check", List.of("ref", "item_index", "day_start", "area"), "day_start", "TRUE", KEPT);
     }
 }

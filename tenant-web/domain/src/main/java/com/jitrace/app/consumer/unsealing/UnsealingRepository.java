@@ -12,8 +12,6 @@ import org.hibernate.Session;
 @Dependent
 public class UnsealingRepository {
 
-    public static final List<String> EXPORTED_TABLES = List.of("unsealing");
-
     public record Row(long openedAt, String openedOn, String area, String browserHash, boolean withdrawn) {
         public Optional<Unsealing> inForce() {
             return withdrawn ? Optional.empty() : Optional.of(new Unsealing(openedAt, openedOn, area, browserHash));

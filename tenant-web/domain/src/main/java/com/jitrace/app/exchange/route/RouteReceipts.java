@@ -2,9 +2,7 @@ package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
@@ -91,10 +89,5 @@ public class RouteReceipts {
                 route.name(),
                 document,
                 faults.stream().map(RouteFault::code).distinct().toList()));
-    }
-
-    @Produces
-    static Term term() {
-        return new Term("route_receipt", List.of("id"), "changed_at", "TRUE", RouteReceipt.KEPT);
     }
 }

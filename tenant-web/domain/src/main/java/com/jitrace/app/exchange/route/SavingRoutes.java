@@ -2,14 +2,11 @@ package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
@@ -104,10 +101,5 @@ public class SavingRoutes {
             managing.noteSaved(id, form.name());
             return new Saved(id);
         });
-    }
-
-    @Produces
-    static FeatureUse useOfRoute() {
-        return new FeatureUse(Feature.ROUTES, "SELECT 1 FROM route");
     }
 }

@@ -16,7 +16,6 @@ import org.hibernate.Session;
 /** The draft and the versions of the pack file in the open database. */
 @ApplicationScoped
 public class RuleSetRepository {
-    public static final List<String> EXPORTED_TABLES = List.of("rule_set");
     public static final String TABLE = "rule_set";
 
     private static final String VERSION =

@@ -18,15 +18,10 @@ import jakarta.inject.Inject;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Tells which goods have adopted serials, and opens their commitments. Sessions are on the brand's database. */
 @ApplicationScoped
 public class AdoptedSerials {
-    public static final List<String> EXPORTED_TABLES = Stream.concat(
-                    SerialAdoptionRepository.EXPORTED_TABLES.stream(), Stream.of("serial_permit"))
-            .toList();
-
     private static final long TREE_BYTES_MAX = 32L << 20;
 
     /**

@@ -30,9 +30,6 @@ public record ArrivalQueries(
     /** The one table that {@linkplain #prepared prepared} conditions read. */
     public static final String CONFIRMATIONS = "delivery_confirmation";
 
-    /** These hold no secrets, and go whole into the organisation's export. */
-    public static final List<String> EXPORTED_TABLES = List.of(CONFIRMATIONS);
-
     private static final Sql SILENT = PartnershipRepository.silentUnless(StockQueries.hasHeldGoods("p.party_id"));
 
     private static final Sql CONFIRMED = Sql.of("SELECT DISTINCT addressee FROM delivery_confirmation");

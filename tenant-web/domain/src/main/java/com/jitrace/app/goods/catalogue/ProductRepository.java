@@ -136,4 +136,9 @@ public class ProductRepository {
         return allNames().list(session, row -> Map.entry(row.getString("id"), row.getString("name"))).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
+
+    /** Whether the pages of its items list the parts inside. */
+    public void setShowsParts(String id, boolean shown) {
+        Sql.of("UPDATE product SET shows_parts = ? WHERE id = ?", shown, id).execute(session);
+    }
 }

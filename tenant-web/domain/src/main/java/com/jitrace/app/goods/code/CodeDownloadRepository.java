@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.code;
 
 import com.jitrace.app.organisation.persistence.RowLocks;
+import com.jitrace.app.organisation.tenancy.RestoredLinks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -10,7 +11,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the tables {@code code_download}, {@code code_link} and {@code code_read} in the open database. */
 @Dependent
-public class CodeDownloadRepository {
+public class CodeDownloadRepository implements RestoredLinks {
 
     private final Session session;
 
@@ -64,5 +65,10 @@ public class CodeDownloadRepository {
                         purpose.name(),
                         ref)
                 .number(session);
+    }
+
+    @Override
+    public void endAfterRestore(long now) {
+        Sql.of("UPDATE code_link SET used_at = ? WHERE used_at = 0", now).execute(session);
     }
 }

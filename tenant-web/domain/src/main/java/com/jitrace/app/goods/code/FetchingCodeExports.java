@@ -12,10 +12,8 @@ import com.jitrace.app.organisation.job.JobRepository;
 import com.jitrace.app.organisation.job.Jobs;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -29,7 +27,6 @@ import java.util.random.RandomGenerator;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class FetchingCodeExports {
-    private static final Duration LINKS_KEPT = Duration.ofDays(30);
 
     /** The kind of the jobs that write set-up files for NFC tags, which list codes too. */
     public static final String TAG_FILE_KIND = "codes.tags";
@@ -157,11 +154,5 @@ public class FetchingCodeExports {
 
     private static String hash(String token) {
         return Hash.over(token.getBytes(StandardCharsets.UTF_8)).hex();
-    }
-
-    /** Expired links are kept longer than the lists, whose links are counted. */
-    @Produces
-    static Term term() {
-        return new Term("code_link", List.of("token_hash"), "expires_at", "TRUE", LINKS_KEPT);
     }
 }

@@ -12,8 +12,6 @@ import org.hibernate.Session;
 /** Every item has a hidden code in theory. Its label can have one only if an approved export or print order included it. */
 @ApplicationScoped
 public class HiddenCodeRangeRepository {
-    public static final List<String> EXPORTED_TABLES = List.of("hidden_code_range");
-
     private static final QueryCache.Query<List<IndexRange>> OF_BATCH = new QueryCache.Query<>("hidden_code_range");
 
     private record IndexRange(int first, int last) {}

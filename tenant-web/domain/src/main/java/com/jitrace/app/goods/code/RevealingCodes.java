@@ -11,13 +11,10 @@ import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -36,7 +33,6 @@ public class RevealingCodes {
     /** A brand's own reads of a batch are logged from this number in a day, a partner's from the first; both again at each tenfold. */
     static final int BULK_CODES_MIN = 100;
 
-    private static final Duration COUNTS_KEPT = Duration.ofDays(2);
     private static final Set<String> HANDLING_ACTS = Set.of("receive", "commission", "release");
 
     /** Why codes are needed. Only the last three are open to partners. */
@@ -300,11 +296,5 @@ public class RevealingCodes {
 
     private static String subject(CodePurpose purpose, String ref, long total) {
         return total + " × " + ref + " (" + purpose + ")";
-    }
-
-    @Produces
-    static Term term() {
-        return new Term(
-                "code_read", List.of("day_start", "reader", "purpose", "ref"), "day_start", "TRUE", COUNTS_KEPT);
     }
 }

@@ -1,7 +1,6 @@
 package com.jitrace.app.goods.firstlabel;
 
 import com.jitrace.app.sync.outbox.OutboxRow;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,9 +17,6 @@ public record FirstLabel(
         String printId,
         int count,
         Optional<OutboxRow> lastRecord) {
-    /** These hold no secrets, and go whole into the organisation's export. */
-    public static final List<String> EXPORTED_TABLES = List.of("first_label");
-
     public enum Next {
         PRODUCT,
         CODES,

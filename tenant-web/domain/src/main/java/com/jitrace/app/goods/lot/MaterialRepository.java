@@ -9,8 +9,6 @@ import org.hibernate.Session;
 /** The units of a brand's products, in the caller's transaction on its database. What has none is counted in pieces. */
 @Dependent
 public class MaterialRepository {
-    public static final List<String> EXPORTED_TABLES = List.of("material");
-
     private final Session session;
 
     @Inject

@@ -23,9 +23,6 @@ import org.hibernate.Session;
 @Dependent
 public class GoodsMarkRepository {
 
-    /** These hold no secrets, and go whole into the organisation's export. */
-    public static final List<String> EXPORTED_TABLES = List.of("goods_mark", "goods_mark_item");
-
     /** For callers that cache what they read here. */
     public static final List<String> TABLES = List.of("goods_mark", "goods_mark_item");
 

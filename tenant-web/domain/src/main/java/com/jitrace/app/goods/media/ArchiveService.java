@@ -7,10 +7,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -144,16 +142,5 @@ public class ArchiveService {
 
     private static Refused tooLarge() {
         return new Refused(Sentence.of("archive.too-large", FILES_MAX, BYTES_MAX >> 20, UNPACKED_BYTES_MAX >> 20));
-    }
-
-    /** The names end before their files can, which stay a day longer if nothing refers to them. */
-    @Produces
-    static Term term() {
-        return new Term(
-                "archive_entry",
-                List.of("archive_id", "number"),
-                "created_at",
-                "TRUE",
-                MediaFileRepository.UNNAMED_MAX.minusDays(1));
     }
 }

@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.organisation.persistence.RowLocks;
+import com.jitrace.app.organisation.tenancy.RestoredLinks;
+import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
@@ -8,7 +10,7 @@ import org.hibernate.annotations.processing.HQL;
 import org.hibernate.query.SelectionQuery;
 
 /** The print orders in the open database. The build checks the queries and writes the bean. */
-interface PrintOrderRepository {
+interface PrintOrderRepository extends RestoredLinks {
     Session session();
 
     default void add(PrintOrderEntity order) {
@@ -34,4 +36,9 @@ interface PrintOrderRepository {
 
     @HQL("select preview from PrintOrderEntity where id = :id")
     String preview(String id);
+
+    @Override
+    default void endAfterRestore(long now) {
+        Sql.of("UPDATE print_order SET download_open = 0").execute(session());
+    }
 }

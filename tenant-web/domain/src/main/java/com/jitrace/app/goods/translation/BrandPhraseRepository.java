@@ -18,8 +18,6 @@ import org.hibernate.Session;
 @ApplicationScoped
 public class BrandPhraseRepository {
 
-    public static final List<String> EXPORTED_TABLES = List.of("brand_phrase");
-
     private static final QueryCache.Query<PhraseBook> BOOK =
             new QueryCache.Query<>(book -> 4 * book.toString().length(), "brand_phrase");
 

@@ -39,10 +39,6 @@ public class TransportRepository {
 
     record Moving(String ref, int firstIndex, int lastIndex, String addressee) {}
 
-    /** These go whole into the brand's export, without the hashes of links. */
-    public static final List<String> EXPORTED_TABLES =
-            List.of("transport", "transport_item", "transport_leg", "transport_note", "waypoint");
-
     private final Session session;
 
     @Inject

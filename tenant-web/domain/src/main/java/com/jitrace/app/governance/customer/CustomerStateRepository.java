@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.customer;
 
+import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -35,5 +36,17 @@ class CustomerStateRepository {
 
     void storeWarning(Shortage shortage, String key) {
         Sql.of("UPDATE customer_state SET " + shortage.column + " = ?", key).execute(session);
+    }
+
+    void suspend(Suspension suspension) {
+        Sql.of(
+                        "UPDATE customer_state SET suspended_at = ?, suspension_reason = ?",
+                        suspension.since(),
+                        suspension.reason())
+                .execute(session);
+    }
+
+    void resume() {
+        suspend(new Suspension(0, ""));
     }
 }

@@ -25,9 +25,16 @@ public class SuspendingCustomers {
     private final SecurityLog log;
     private final Events events;
     private final SuspensionQueries suspensionQueries;
+    private final CustomerStateRepository customerStateRepository;
 
     @Inject
-    SuspendingCustomers(UnitOfWork unitOfWork, SecurityLog log, Events events, SuspensionQueries suspensionQueries) {
+    SuspendingCustomers(
+            UnitOfWork unitOfWork,
+            SecurityLog log,
+            Events events,
+            SuspensionQueries suspensionQueries,
+            CustomerStateRepository customerStateRepository) {
+        this.customerStateRepository = customerStateRepository;
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.events = events;
@@ -40,7 +47,7 @@ public class SuspendingCustomers {
         List<FieldFault> faults = faultsOfReason(reason);
         if (faults.isEmpty()) {
             unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
-                suspensionQueries.store(new Suspension(
+                customerStateRepository.suspend(new Suspension(
                         suspensionQueries.find().map(Suspension::since).orElseGet(unitOfWork::now), reason.strip()));
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.SUSPENDED, reason.strip());
                 events.publish(CustomerNews.toBrand(unitOfWork.newId(), "customer.suspended", reason.strip()));
@@ -57,7 +64,7 @@ public class SuspendingCustomers {
         Caller.requireRecentFactor();
         if (customer.suspension().isPresent()) {
             unitOfWork.inDatabaseOf(new OrganisationId(customer.id()), () -> {
-                suspensionQueries.lift();
+                customerStateRepository.resume();
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.RESUMED, "");
                 events.publish(CustomerNews.toBrand(unitOfWork.newId(), "customer.resumed", ""));
                 events.publish(CustomerNews.toOperators(unitOfWork.newId(), "customers.resumed", customer.name()));

@@ -6,6 +6,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.SupportGrant;
+import com.jitrace.app.organisation.account.SupportGrantRepository;
 import com.jitrace.app.organisation.account.Team;
 import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;

@@ -1,6 +1,5 @@
 package com.jitrace.app.governance.territory;
 
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -11,8 +10,6 @@ import java.util.Set;
  * @param replaces the other authorisations whose territories end at that time
  */
 public record TerritoryRow(String party, String authorisation, Set<String> areas, long from, Set<String> replaces) {
-    public static final List<String> EXPORTED_TABLES = List.of("territory");
-
     public TerritoryRow {
         areas = Set.copyOf(areas);
         replaces = Set.copyOf(replaces);

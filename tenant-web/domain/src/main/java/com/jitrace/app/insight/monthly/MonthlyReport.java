@@ -23,9 +23,6 @@ public record MonthlyReport(
         List<Line<PartnerTrade>> partners,
         List<Line<Long>> cases,
         Channels channels) {
-    /** These hold no secrets, and go whole into the organisation's export. */
-    public static final List<String> EXPORTED_TABLES = List.of("mailed_month");
-
     /** Figures of the month, and of the month before. */
     public record Line<T>(String name, T now, T before) {}
 

@@ -34,11 +34,6 @@ class AccountQueries {
         Sql.of("DELETE FROM provider_grant WHERE account_id IN (?)", federated).execute(session);
     }
 
-    void deleteSupportGrantsOfKey(String accountId, String keyLine) {
-        Sql.of("DELETE FROM support_grant WHERE account_id = ? AND key_line = ?", accountId, keyLine)
-                .execute(session);
-    }
-
     void deleteRowsOf(String table, OrganisationId organisation) {
         Sql.of("DELETE FROM " + table + " WHERE organisation_id = ?", organisation.value())
                 .execute(session);

@@ -4,10 +4,7 @@ import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Ids;
-import com.jitrace.app.organisation.upkeep.ControlTerm;
-import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
@@ -19,18 +16,14 @@ import java.util.random.RandomGenerator;
 /** Stores API keys. The calling use case has checked the permission. */
 @ApplicationScoped
 public class ApiKeys {
-    private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(365);
-
-    /** As long as the longest access that a key can give, which would work again without the row. */
-    private static final Duration REVOKED_KEPT_AFTER_EXPIRY = Duration.ofDays(3650);
 
     private final Databases databases;
     private final Clock clock;
     private final RandomGenerator random;
     private final Ids ids;
-    private final AccountQueries accountQueries;
     private final AccountRepository accountRepository;
     private final ApiKeyRepository apiKeyRepository;
+    private final SupportGrantRepository supportGrantRepository;
 
     @Inject
     ApiKeys(
@@ -38,14 +31,14 @@ public class ApiKeys {
             Clock clock,
             RandomGenerator random,
             Ids ids,
-            AccountQueries accountQueries,
             AccountRepository accountRepository,
-            ApiKeyRepository apiKeyRepository) {
+            ApiKeyRepository apiKeyRepository,
+            SupportGrantRepository supportGrantRepository) {
+        this.supportGrantRepository = supportGrantRepository;
         this.databases = databases;
         this.clock = clock;
         this.random = random;
         this.ids = ids;
-        this.accountQueries = accountQueries;
         this.accountRepository = accountRepository;
         this.apiKeyRepository = apiKeyRepository;
     }
@@ -79,7 +72,7 @@ public class ApiKeys {
         key.revoke(clock.millis());
         if (!key.replaced()) {
             accountRepository.endLinksOfKey(key.accountId(), key.keyLine(), clock.millis());
-            accountQueries.deleteSupportGrantsOfKey(key.accountId(), key.keyLine());
+            supportGrantRepository.deleteOfKey(key.accountId(), key.keyLine());
         }
     }
 
@@ -104,15 +97,5 @@ public class ApiKeys {
 
     boolean isValid(ApiKey key) {
         return key.validAt(clock.millis());
-    }
-
-    @Produces
-    static ControlTerm term() {
-        return new ControlTerm(new Term("api_key", List.of("hash"), "expires_at", "revoked_at = 0", KEPT_AFTER_EXPIRY));
-    }
-
-    @Produces
-    static ControlTerm termOfRevoked() {
-        return new ControlTerm(new Term("api_key", List.of("hash"), "expires_at", "TRUE", REVOKED_KEPT_AFTER_EXPIRY));
     }
 }

@@ -8,11 +8,8 @@ import com.jitrace.app.organisation.mail.QueuedMailRepository;
 import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.upkeep.ControlTerm;
-import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
@@ -137,11 +134,5 @@ public class ChoosingMail {
                     .filter(one -> leads || List.of(own.address(), own.wanted()).contains(one.address()))
                     .toList();
         });
-    }
-
-    @Produces
-    static ControlTerm termOfUnconfirmed() {
-        return new ControlTerm(new Term("mailbox", List.of("account_id"), "token_until", "wanted <> ''", Duration.ZERO)
-                .erasing("wanted = '', token_hash = ''"));
     }
 }

@@ -3,6 +3,7 @@ package com.jitrace.app.organisation.account;
 import com.jitrace.app.organisation.credential.Secrets;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -12,7 +13,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the table {@code invitation} in the open database. */
 @Dependent
-class InvitationRepository {
+class InvitationRepository implements RestoredControlLinks {
 
     private final Session session;
 
@@ -79,5 +80,11 @@ class InvitationRepository {
         return session.createQuery("from Invitation i where i.tokenHash = :hash", Invitation.class)
                 .setParameter("hash", Secrets.sha256(token))
                 .uniqueResultOptional();
+    }
+
+    @Override
+    public void endAfterRestore(OrganisationId organisation, long now) {
+        Sql.of("UPDATE invitation SET used_at = ? WHERE used_at = 0 AND organisation_id = ?", now, organisation.value())
+                .execute(session);
     }
 }

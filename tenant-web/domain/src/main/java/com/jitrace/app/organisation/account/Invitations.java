@@ -9,10 +9,7 @@ import com.jitrace.app.organisation.mail.Recipient;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.OrganisationRepository;
-import com.jitrace.app.organisation.upkeep.ControlTerm;
-import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,7 +21,6 @@ import java.util.random.RandomGenerator;
 /** Manages links that open an account. They are random, stored only as a hash, and work once and for seven days. */
 @ApplicationScoped
 public class Invitations {
-    private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(365);
 
     public sealed interface Acceptance permits Joined, NotJoined {}
 
@@ -256,22 +252,5 @@ public class Invitations {
                 .findByToken(token)
                 .filter(found ->
                         found.openAt(clock.millis()) && !organisationRepository.hasEnded(found.organisation()));
-    }
-
-    /** Keeps what {@link #isFree} and {@link #renewFirst} need: the invitations of operators, and of organisations without an account. */
-    @Produces
-    static ControlTerm term() {
-        return new ControlTerm(new Term(
-                "invitation",
-                List.of("id"),
-                "expires_at",
-                "roles NOT LIKE '%OPERATOR%' AND organisation_id IN (SELECT a.organisation_id FROM account a)",
-                KEPT_AFTER_EXPIRY));
-    }
-
-    @Produces
-    static ControlTerm termOfAddresses() {
-        return new ControlTerm(new Term("invitation", List.of("id"), "expires_at", "address <> ''", Duration.ZERO)
-                .erasing("address = ''"));
     }
 }

@@ -1,5 +1,8 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Objects;
@@ -7,7 +10,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the table {@code mailbox} in the open database. */
 @Dependent
-public class MailboxRepository {
+public class MailboxRepository implements RestoredControlLinks {
 
     private final Session session;
 
@@ -25,5 +28,13 @@ public class MailboxRepository {
         Mailbox box = findOrNew(accountId);
         session.persist(box);
         return box;
+    }
+
+    @Override
+    public void endAfterRestore(OrganisationId organisation, long now) {
+        Sql.of(
+                        "UPDATE mailbox SET wanted = '', token_hash = '' WHERE account_id IN (SELECT id FROM account WHERE organisation_id = ?)",
+                        organisation.value())
+                .execute(session);
     }
 }

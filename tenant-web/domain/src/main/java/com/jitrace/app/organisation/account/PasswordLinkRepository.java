@@ -1,5 +1,7 @@
 package com.jitrace.app.organisation.account;
 
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -9,7 +11,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the table {@code password_link} in the open database. */
 @Dependent
-class PasswordLinkRepository {
+class PasswordLinkRepository implements RestoredControlLinks {
 
     private final Session session;
 
@@ -36,5 +38,14 @@ class PasswordLinkRepository {
 
     void insert(PasswordLink passwordLink) {
         session.persist(passwordLink);
+    }
+
+    @Override
+    public void endAfterRestore(OrganisationId organisation, long now) {
+        Sql.of(
+                        "UPDATE password_link SET used_at = ? WHERE used_at = 0 AND account_id IN (SELECT id FROM account WHERE organisation_id = ?)",
+                        now,
+                        organisation.value())
+                .execute(session);
     }
 }

@@ -10,10 +10,7 @@ import com.jitrace.app.organisation.mail.MailQueue;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.upkeep.ControlTerm;
-import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,7 +21,6 @@ import java.util.random.RandomGenerator;
 /** Manages links for users who lost their password. They are random, stored only as a hash, and work once and for a day. */
 @ApplicationScoped
 public class PasswordLinks {
-    private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(365);
 
     public sealed interface Choice permits Chosen, NotChosen {}
 
@@ -199,11 +195,5 @@ public class PasswordLinks {
                 .flatMap(link -> accountRepository
                         .lock(link.accountId())
                         .filter(account -> link.opens(account, clock.millis())));
-    }
-
-    @Produces
-    static ControlTerm term() {
-        return new ControlTerm(
-                new Term("password_link", List.of("token_hash"), "expires_at", "TRUE", KEPT_AFTER_EXPIRY));
     }
 }

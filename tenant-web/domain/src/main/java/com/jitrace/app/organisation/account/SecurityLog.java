@@ -5,9 +5,7 @@ import com.jitrace.app.organisation.event.Events;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
@@ -38,7 +36,7 @@ public class SecurityLog {
     /** Stands for the account when the installation itself did something. */
     static final String INSTALLATION = "0".repeat(32);
 
-    private static final Duration PERSONAL_DATA_KEPT = Duration.ofDays(730);
+    static final Duration PERSONAL_DATA_KEPT = Duration.ofDays(730);
     private static final Logger LOG = Logger.getLogger(SecurityLog.class.getName());
     private static final int WAITING_REFUSALS_MAX = 10_000;
 
@@ -143,11 +141,5 @@ public class SecurityLog {
     boolean isErased(SecurityEvent entry) {
         return (entry.who() + entry.subject() + entry.address()).isEmpty()
                 && entry.at() < clock.millis() - PERSONAL_DATA_KEPT.toMillis();
-    }
-
-    @Produces
-    static Term term() {
-        return new Term("security_event", List.of("id"), "at", "erased = 0", PERSONAL_DATA_KEPT)
-                .erasing("erased = 1, who = '', subject = '', address = ''");
     }
 }

@@ -1,10 +1,7 @@
 package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.upkeep.ControlTerm;
-import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
@@ -114,10 +111,5 @@ public class Sponsors {
 
     private long since() {
         return clock.millis() - COUNTED_FOR.toMillis();
-    }
-
-    @Produces
-    static ControlTerm term() {
-        return new ControlTerm(new Term("account_reset", List.of("id"), "sponsored_at", "TRUE", COUNTED_FOR));
     }
 }

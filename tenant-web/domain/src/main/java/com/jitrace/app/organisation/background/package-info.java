@@ -28,8 +28,8 @@
  * <p><strong>No loop polls all organisations.</strong> Requests and blocks trigger their own follow-up work. Scheduled
  * work and cleanup after a crash are implemented as a {@code Chore}. Before an organisation's database is used,
  * {@code OrganisationActivity} marks the organisation as active in the control database. {@code ChoreWork} checks its
- * chores every 15 seconds and, after three idle minutes, only when one is due. A table whose rows expire declares a
- * {@code Term}, or in the control database a {@code ControlTerm}.
+ * chores every 15 seconds and, after three idle minutes, only when one is due. Expired rows are removed as the
+ * owner of their table has declared.
  */
 @NullMarked
 package com.jitrace.app.organisation.background;

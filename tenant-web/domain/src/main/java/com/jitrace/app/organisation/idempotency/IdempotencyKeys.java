@@ -1,9 +1,7 @@
 package com.jitrace.app.organisation.idempotency;
 
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.upkeep.Term;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,8 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
 public class IdempotencyKeys {
     /** A request of several transactions counts as running for this long after the first one. */
     static final Duration RUNNING_MAX = Duration.ofMinutes(3);
-
-    private static final Duration KEPT = Duration.ofDays(7);
 
     private final Databases databases;
     private final Clock clock;
@@ -90,10 +86,5 @@ public class IdempotencyKeys {
         return clock.millis() - row.createdAt() < RUNNING_MAX.toMillis()
                 ? new KeyState.InProgress()
                 : new KeyState.Interrupted();
-    }
-
-    @Produces
-    static Term term() {
-        return new Term("idempotency", List.of("account_id", "idem_key"), "created_at", "TRUE", KEPT);
     }
 }

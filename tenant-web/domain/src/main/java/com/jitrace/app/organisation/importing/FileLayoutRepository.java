@@ -1,22 +1,15 @@
 package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.table.ColumnChoices;
 import jakarta.enterprise.context.Dependent;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.List;
 import org.hibernate.Session;
 
 /** The choices of columns for recorded files, in the open database of their organisation. */
 @Dependent
 public class FileLayoutRepository {
-    public static final List<String> EXPORTED_TABLES = List.of("file_layout");
-
-    /** Long enough for a file that comes once a year. */
-    private static final Duration KEPT = Duration.ofDays(400);
 
     private final Session session;
 
@@ -38,10 +31,5 @@ public class FileLayoutRepository {
                                 + " ON DUPLICATE KEY UPDATE columns_chosen = VALUES(columns_chosen), used_at = VALUES(used_at)",
                         List.of(layout, choices.text(), now))
                 .execute(session);
-    }
-
-    @Produces
-    static Term term() {
-        return new Term("file_layout", List.of("layout"), "used_at", "TRUE", KEPT);
     }
 }

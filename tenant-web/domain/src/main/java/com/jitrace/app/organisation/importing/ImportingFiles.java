@@ -3,7 +3,6 @@ package com.jitrace.app.organisation.importing;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.Corrections;
 import com.jitrace.app.table.FieldFault;
@@ -13,7 +12,6 @@ import com.jitrace.app.table.Table;
 import com.jitrace.app.table.UnreadableTable;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -26,7 +24,6 @@ import java.util.function.Supplier;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class ImportingFiles {
-    private static final Duration KEPT = Duration.ofDays(30);
     private static final Duration REMINDED_FOR = Duration.ofDays(1);
 
     /** Says what to change in a file as it is read now. */
@@ -250,11 +247,5 @@ public class ImportingFiles {
 
     private <T> T staged(Function<FileImportRepository, T> work) {
         return unitOfWork.inTransaction(() -> work.apply(fileImportRepository));
-    }
-
-    /** Only committed lists of events stay, so that none is recorded twice. */
-    @Produces
-    static Term term() {
-        return new Term("file_import", List.of("id"), "created_at", "commit_key IS NULL AND stage <> 'RUNNING'", KEPT);
     }
 }

@@ -6,11 +6,8 @@ import com.jitrace.app.organisation.background.Turn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.key.Sealing;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.upkeep.ControlTerm;
-import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.mail.MessagingException;
 import java.io.IOException;
@@ -27,7 +24,6 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class SendingMail implements BackgroundWork {
     private static final Logger LOG = Logger.getLogger(SendingMail.class.getName());
-    private static final Duration KEPT_FOR = Duration.ofDays(30);
     private static final int ROUND_LETTERS_MAX = 200;
     private static final int DAILY_LINES_MAX = 100;
     static final Duration PAUSE_AFTER_REFUSED_LOGIN = Duration.ofMinutes(15);
@@ -54,11 +50,6 @@ public class SendingMail implements BackgroundWork {
         this.sealing = sealing;
         this.clock = clock;
         this.queuedMailRepository = queuedMailRepository;
-    }
-
-    @Produces
-    static ControlTerm term() {
-        return new ControlTerm(new Term("queued_mail", List.of("id"), "created_at", "TRUE", KEPT_FOR));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package com.jitrace.app.organisation.session;
 
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -8,7 +10,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the table {@code kept_session} in the open database. */
 @Dependent
-public class UserSessionRepository {
+public class UserSessionRepository implements RestoredControlLinks {
 
     private final Session session;
 
@@ -46,6 +48,14 @@ public class UserSessionRepository {
 
     public void confirm(String sessionHash, long now) {
         Sql.of("UPDATE kept_session SET confirmed_at = ? WHERE secret_hash = ?", now, sessionHash)
+                .execute(session);
+    }
+
+    @Override
+    public void endAfterRestore(OrganisationId organisation, long now) {
+        Sql.of(
+                        "DELETE FROM kept_session WHERE account_id IN (SELECT id FROM account WHERE organisation_id = ?)",
+                        organisation.value())
                 .execute(session);
     }
 }

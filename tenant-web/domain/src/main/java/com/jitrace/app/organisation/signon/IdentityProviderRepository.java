@@ -1,5 +1,7 @@
 package com.jitrace.app.organisation.signon;
 
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -10,7 +12,7 @@ import org.hibernate.Session;
 
 /** Reads and writes the tables {@code identity_provider} and {@code provider_grant} in the open database. */
 @Dependent
-class IdentityProviderRepository {
+class IdentityProviderRepository implements RestoredControlLinks {
 
     /** @param groupRoles lines like {@code ROLE=group} */
     record ProviderRow(
@@ -107,5 +109,13 @@ class IdentityProviderRepository {
 
     void deleteGrant(String accountId) {
         Sql.of("DELETE FROM provider_grant WHERE account_id = ?", accountId).execute(session);
+    }
+
+    @Override
+    public void endAfterRestore(OrganisationId organisation, long now) {
+        Sql.of(
+                        "DELETE FROM provider_grant WHERE account_id IN (SELECT id FROM account WHERE organisation_id = ?)",
+                        organisation.value())
+                .execute(session);
     }
 }

@@ -74,4 +74,14 @@ public class OrganisationRepository {
                         .number(session)
                 > 0;
     }
+
+    public void noteLapsedCases(OrganisationId brand) {
+        Sql.of("UPDATE organisation SET lapsed_cases = 1 WHERE id = ?", brand.value())
+                .execute(session);
+    }
+
+    public List<OrganisationId> brandsWithLapsedCases() {
+        return Sql.of("SELECT id FROM organisation WHERE kind = 'BRAND' AND (ended = 1 OR lapsed_cases = 1)")
+                .list(session, row -> new OrganisationId(row.getString("id")));
+    }
 }

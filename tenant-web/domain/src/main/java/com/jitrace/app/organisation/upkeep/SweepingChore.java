@@ -1,17 +1,17 @@
 package com.jitrace.app.organisation.upkeep;
 
+import com.jitrace.app.organisation.schema.DatabaseTable;
+import com.jitrace.app.organisation.schema.RetentionPolicy;
+import com.jitrace.app.organisation.schema.TableCatalogue;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Any;
-import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import org.hibernate.Session;
 
-/** Deletes the rows whose {@link Term} has ended. */
+/** Deletes the rows of an organisation whose retention has ended. */
 @ApplicationScoped
 class SweepingChore implements Chore {
     /** So that an organisation is not woken for each row. */
@@ -23,31 +23,26 @@ class SweepingChore implements Chore {
     private static final int TRANSACTIONS_MAX = 100;
 
     private final Databases databases;
-    private final List<Term> terms;
+    private final List<DatabaseTable> tables;
     private final Clock clock;
-    private final Session session;
     private final RetentionRepository retentionRepository;
 
     @Inject
     SweepingChore(
-            Databases databases,
-            @Any Instance<Term> terms,
-            Clock clock,
-            Session session,
-            RetentionRepository retentionRepository) {
+            Databases databases, TableCatalogue tableCatalogue, Clock clock, RetentionRepository retentionRepository) {
         this.databases = databases;
-        this.terms = terms.stream().toList();
+        this.tables = tableCatalogue.ofOrganisations();
         this.clock = clock;
-        this.session = session;
         this.retentionRepository = retentionRepository;
     }
 
     @Override
     public Schedule schedule(OrganisationId organisation) {
         return look -> {
-            long first = terms.stream()
-                    .mapToLong(term -> term.firstEnd(retentionRepository))
-                    .min()
+            long first = tables.stream()
+                    .flatMap(table -> table.retentionPolicies().stream()
+                            .flatMap(policy -> retentionRepository.firstExpiry(table, policy).stream()))
+                    .min(Long::compare)
                     .orElse(NEVER);
             return first == NEVER ? NEVER : first + LATE_BY.toMillis();
         };
@@ -55,12 +50,17 @@ class SweepingChore implements Chore {
 
     @Override
     public void run(OrganisationId organisation) {
-        for (Term term : terms) {
-            int deleted = ROWS_PER_TRANSACTION;
-            for (int done = 0; done < TRANSACTIONS_MAX && deleted == ROWS_PER_TRANSACTION; done++) {
-                deleted = databases.inTransaction(
-                        organisation, () -> term.deleteSome(session, clock.millis(), ROWS_PER_TRANSACTION));
-            }
+        for (DatabaseTable table : tables) {
+            table.retentionPolicies().forEach(policy -> removeExpired(organisation, table, policy));
+        }
+    }
+
+    private void removeExpired(OrganisationId organisation, DatabaseTable table, RetentionPolicy policy) {
+        int removed = ROWS_PER_TRANSACTION;
+        for (int done = 0; done < TRANSACTIONS_MAX && removed == ROWS_PER_TRANSACTION; done++) {
+            removed = databases.inTransaction(
+                    organisation,
+                    () -> retentionRepository.removeExpired(table, policy, clock.millis(), ROWS_PER_TRANSACTION));
         }
     }
 }

@@ -7,6 +7,4 @@ import java.util.List;
  *
  * @param modelsAndLots whether also for those, and not only for single items
  */
-public record PassportPermit(String party, String pack, List<String> fields, boolean modelsAndLots) {
-    public static final List<String> EXPORTED_TABLES = List.of("passport_permit");
-}
+public record PassportPermit(String party, String pack, List<String> fields, boolean modelsAndLots) {}

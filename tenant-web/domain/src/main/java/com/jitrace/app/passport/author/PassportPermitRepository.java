@@ -1,5 +1,6 @@
 package com.jitrace.app.passport.author;
 
+import com.jitrace.app.organisation.tenancy.RestoredLinks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -8,13 +9,18 @@ import org.hibernate.Session;
 
 /** Which fields of its passports a brand lets each partner write. */
 @Dependent
-public class PassportPermitRepository {
+public class PassportPermitRepository implements RestoredLinks {
 
     private final Session session;
 
     @Inject
     PassportPermitRepository(Session session) {
         this.session = session;
+    }
+
+    @Override
+    public void endAfterRestore(long now) {
+        Sql.of("DELETE FROM passport_permit").execute(session);
     }
 
     private List<PassportPermit> where(Sql condition) {

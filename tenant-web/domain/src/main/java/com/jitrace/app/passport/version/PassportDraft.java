@@ -2,7 +2,6 @@ package com.jitrace.app.passport.version;
 
 import com.jitrace.app.passport.subject.Granularity;
 import com.jitrace.app.sync.document.StoredValues;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -20,8 +19,6 @@ public record PassportDraft(
         String pack,
         String changes,
         long savedAt) {
-    public static final List<String> EXPORTED_TABLES = List.of("passport_draft");
-
     /** By field, as they were typed; an empty one removes the published value. */
     public Map<String, String> values() {
         return StoredValues.read(changes);

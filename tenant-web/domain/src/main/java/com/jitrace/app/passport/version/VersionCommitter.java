@@ -1,7 +1,5 @@
 package com.jitrace.app.passport.version;
 
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.Granularity;
@@ -16,7 +14,6 @@ import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.LogTree;
 import com.jitrace.spi.PassportField.Access;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -182,15 +179,5 @@ public class VersionCommitter {
             paths.get(index).add(index < split ? right : left);
         }
         return LogTree.nodeHash(left, right);
-    }
-
-    @Produces
-    static FeatureUse useOfPassportVersion() {
-        return new FeatureUse(Feature.PASSPORTS, "SELECT 1 FROM passport_version");
-    }
-
-    @Produces
-    static FeatureUse useOfPassportDraft() {
-        return new FeatureUse(Feature.PASSPORTS, "SELECT 1 FROM passport_draft");
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
+import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.Tracing;
 import jakarta.enterprise.context.Dependent;
@@ -17,9 +18,11 @@ import org.hibernate.Session;
 class BillOfMaterialRepository {
 
     private final Session session;
+    private final ProductRepository productRepository;
 
     @Inject
-    BillOfMaterialRepository(Session session) {
+    BillOfMaterialRepository(Session session, ProductRepository productRepository) {
+        this.productRepository = productRepository;
         this.session = session;
     }
 
@@ -58,10 +61,7 @@ class BillOfMaterialRepository {
         session.flush();
         bill.lines().forEach(line -> session.persist(new BillLine(row.id(), line)));
         session.flush();
-        session.createNativeMutationQuery("UPDATE product SET shows_parts = :shown WHERE id = :product")
-                .setParameter("shown", bill.showsParts())
-                .setParameter("product", bill.product())
-                .executeUpdate();
+        productRepository.setShowsParts(bill.product(), bill.showsParts());
     }
 
     /** Whether a product is among these parts or, at any depth, among theirs; it would then contain itself. */

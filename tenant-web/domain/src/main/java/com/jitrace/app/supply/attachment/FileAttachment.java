@@ -2,7 +2,6 @@ package com.jitrace.app.supply.attachment;
 
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
-import java.util.List;
 
 /**
  * A file on items, a lot or a heat (docs/spec/documents.md).
@@ -24,8 +23,6 @@ public record FileAttachment(
         String detailsSalt,
         long leafIndex,
         long withdrawnAt) {
-    public static final List<String> EXPORTED_TABLES = List.of("attachment");
-
     static final int NAME_CHARACTERS_MAX = 200;
 
     /** The {@code doc} of its note. */

@@ -6,14 +6,11 @@ import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
-import java.util.List;
 
 /** A maker's decision on one product, sender and customer. The party is the sender's at the customer, so it names both. */
 @Entity
 @Table(name = "supply_consent")
 public class SupplyConsent {
-    public static final List<String> EXPORTED_TABLES = List.of("supply_consent");
-
     /** The REST API uses the names. */
     public enum SupplyConsentState {
         REQUESTED,

@@ -24,8 +24,6 @@ import org.hibernate.Session;
 /** The supplies that an organisation has sent, in the caller's session on its database. */
 @Dependent
 public class SupplyShipmentRepository {
-    public static final List<String> EXPORTED_TABLES = List.of("supply_shipment", "supply_line");
-
     private static final Sql IS_OPEN = Sql.of(
             "stage IN (?)",
             Stream.of(SupplyStage.values())

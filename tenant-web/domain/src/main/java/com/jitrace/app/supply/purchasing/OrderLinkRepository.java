@@ -12,8 +12,6 @@ import org.hibernate.Session;
 /** The links of orders, in the manufacturer's open database. */
 @Dependent
 public class OrderLinkRepository {
-    public static final List<String> EXPORTED_TABLES = List.of("part_order_link");
-
     record StoredLink(
             String partyId, String productId, String number, String accountId, int generation, String keyLine) {
         PartOrder.Key key() {

@@ -2,8 +2,6 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.feature.Feature;
-import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.notification.Addressees;
 import com.jitrace.app.organisation.notification.Notifier;
 import com.jitrace.app.organisation.notification.Notifying;
@@ -50,10 +48,5 @@ class QualityNotifications {
 
     private static String page(String notice) {
         return "/console/qualitynotice.xhtml?id=" + notice;
-    }
-
-    @Produces
-    static FeatureUse useOfQualityNotice() {
-        return new FeatureUse(Feature.QUALITY_NOTICES, "SELECT 1 FROM quality_notice");
     }
 }

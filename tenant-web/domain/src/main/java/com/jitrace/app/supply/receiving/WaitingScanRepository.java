@@ -10,8 +10,6 @@ import org.hibernate.Session;
 /** The scans that wait for their records, in the caller's transaction. */
 @Dependent
 public class WaitingScanRepository {
-    public static final List<String> EXPORTED_TABLES = List.of("receiving_wait");
-
     /** Longer texts name no part. */
     static final int SEEN_CHARACTERS_MAX = 2_000;
 

@@ -10,8 +10,6 @@ import org.hibernate.Session;
 /** The sheets of suppliers, in the manufacturer's open database. */
 @Dependent
 public class SupplierSheetRepository {
-    public static final List<String> EXPORTED_TABLES = List.of("part_sheet");
-
     private static final String COLUMNS =
             "ref, party_id, product_id, pieces, marks, order_number, entered_by, entered_at, outbox_id, is_registered";
 

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.governance.support.SupportGrant;
 import com.jitrace.app.governance.support.UsingSupportAccess;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SupportGrant;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.inject.Inject;

@@ -22,8 +22,6 @@ import java.util.function.Consumer;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class HandlingOpenEvents {
-    public static final List<String> EXPORTED_TABLES = List.of("epcis_open", OutsideCustomerRepository.TABLE);
-
     /** Files of one delivery often come minutes apart. */
     private static final Duration EARLIER_EVENT_DUE = Duration.ofHours(1);
 

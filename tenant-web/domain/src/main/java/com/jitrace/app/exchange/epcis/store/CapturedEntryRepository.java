@@ -1,12 +1,10 @@
 package com.jitrace.app.exchange.epcis.store;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.EntryFeedQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -73,10 +71,6 @@ public class CapturedEntryRepository {
                 "REPLACE INTO epcis_movement (event_key, submissions, moved_at)",
                 keys.stream().sorted().map(key -> List.of(key, all, now)).toList(),
                 "");
-    }
-
-    public Term movementsKept(Duration kept) {
-        return new Term("epcis_movement", List.of("event_key"), "moved_at", "TRUE", kept);
     }
 
     /** The submission that only the event with this key caused. */

@@ -13,10 +13,8 @@ import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.organisation.upkeep.Term;
 import com.jitrace.spi.connector.TradeDocument;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,10 +175,5 @@ public class TakingOrders {
                 .find(number)
                 .map(product -> new ShopOrder.OrderedProduct(
                         product.gtin(), product.name(), Math.clamp(items, 0, Integer.MAX_VALUE)));
-    }
-
-    @Produces
-    static Term term() {
-        return new Term("shop_order", List.of("id"), "created_at", "TRUE", RouteReceipt.KEPT);
     }
 }

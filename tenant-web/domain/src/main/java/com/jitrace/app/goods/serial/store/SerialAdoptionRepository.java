@@ -17,7 +17,6 @@ import org.hibernate.Session;
 /** The adoptions of a brand with their blocks and trees, in the caller's transaction. */
 @Dependent
 public class SerialAdoptionRepository {
-    public static final List<String> EXPORTED_TABLES = List.of("serial_adoption");
     public static final QueryCache.Query<Optional<Adoption>> WEAKEST = new QueryCache.Query<>("serial_adoption");
 
     private final Session session;

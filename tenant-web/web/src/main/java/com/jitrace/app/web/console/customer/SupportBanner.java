@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.customer;
 
-import com.jitrace.app.governance.support.SupportGrant;
 import com.jitrace.app.governance.support.UsingSupportAccess;
+import com.jitrace.app.organisation.account.SupportGrant;
 import com.jitrace.app.organisation.session.Caller;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.security.SupportFilter;

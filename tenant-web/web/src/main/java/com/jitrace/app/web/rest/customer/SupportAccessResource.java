@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.customer;
 
 import com.jitrace.app.governance.support.GrantingSupportAccess;
-import com.jitrace.app.governance.support.SupportGrant;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SupportGrant;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;

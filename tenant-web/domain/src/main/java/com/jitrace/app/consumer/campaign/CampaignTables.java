@@ -1,0 +1,26 @@
+package com.jitrace.app.consumer.campaign;
+
+import com.jitrace.app.organisation.feature.Feature;
+import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.schema.DatabaseTable;
+import com.jitrace.app.organisation.schema.TableOwner;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Produces;
+import java.util.List;
+
+/** Declares the tables that this package owns. */
+@Dependent
+class CampaignTables implements TableOwner {
+
+    @Override
+    public List<DatabaseTable> tables() {
+        return List.of(
+                DatabaseTable.ofOrganisation("campaign").exported().versioned(),
+                DatabaseTable.ofOrganisation("voucher").exported());
+    }
+
+    @Produces
+    static FeatureUse useOfCampaign() {
+        return new FeatureUse(Feature.AFTER_SALES, "SELECT 1 FROM campaign");
+    }
+}

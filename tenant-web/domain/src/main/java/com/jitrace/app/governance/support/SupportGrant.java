@@ -1,8 +1,0 @@
-package com.jitrace.app.governance.support;
-
-/**
- * A brand's permission for the operators to read its data.
- *
- * @param until milliseconds since 1970
- */
-public record SupportGrant(String brand, String brandName, String grantedBy, long until) {}

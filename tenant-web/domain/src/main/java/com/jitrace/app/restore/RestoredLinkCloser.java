@@ -1,0 +1,43 @@
+package com.jitrace.app.restore;
+
+import com.jitrace.app.goods.transport.TransportRepository;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
+import com.jitrace.app.organisation.tenancy.RestoredLinks;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Ends sessions and all links that open something, in the caller's transaction. */
+@Dependent
+class RestoredLinkCloser {
+    private final List<RestoredControlLinks> controlLinks;
+    private final List<RestoredLinks> ownLinks;
+    private final TransportRepository transportRepository;
+    private final PartnershipRepository partnershipRepository;
+
+    @Inject
+    RestoredLinkCloser(
+            @Any Instance<RestoredControlLinks> controlLinks,
+            @Any Instance<RestoredLinks> ownLinks,
+            TransportRepository transportRepository,
+            PartnershipRepository partnershipRepository) {
+        this.controlLinks = controlLinks.stream().toList();
+        this.ownLinks = ownLinks.stream().toList();
+        this.transportRepository = transportRepository;
+        this.partnershipRepository = partnershipRepository;
+    }
+
+    void inControlDatabase(OrganisationId organisation, long now) {
+        controlLinks.forEach(links -> links.endAfterRestore(organisation, now));
+    }
+
+    void inOwnDatabase(long now) {
+        transportRepository.endAllLinks();
+        partnershipRepository.setReadsCodes(partnershipRepository.codeReaders(), false);
+        ownLinks.forEach(links -> links.endAfterRestore(now));
+    }
+}

@@ -1,0 +1,16 @@
+package com.jitrace.app.supply.hold;
+
+import com.jitrace.app.organisation.schema.DatabaseTable;
+import com.jitrace.app.organisation.schema.TableOwner;
+import jakarta.enterprise.context.Dependent;
+import java.util.List;
+
+/** Declares the table that this package owns. */
+@Dependent
+class PartHoldTables implements TableOwner {
+
+    @Override
+    public List<DatabaseTable> tables() {
+        return List.of(DatabaseTable.ofOrganisation("part_hold").exported());
+    }
+}
