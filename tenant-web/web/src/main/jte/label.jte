@@ -1,5 +1,5 @@
 @import com.jitrace.app.goods.context.LabelAddress.Selector
-@param com.jitrace.app.goods.context.ElectronicLabels.Editions editions
+@param com.jitrace.app.goods.context.ElectronicLabelFinder.Editions editions
 @param com.jitrace.app.text.Texts text
 !{var label = editions.meant().orElse(editions.all().getFirst());}
 !{var tag = label.sections().getFirst().language();}

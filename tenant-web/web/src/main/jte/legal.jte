@@ -32,7 +32,7 @@
           @endif
         @endfor
       </div>
-      <p class="soft">${text.say("legal.changed", com.jitrace.app.text.Minute.of(page.changedAt()))}</p>
+      <p class="soft">${text.say("legal.changed", com.jitrace.app.text.MinuteFormat.of(page.changedAt()))}</p>
     @endfor
     @for(var link : legal.in(text))
       <p><a href="${link.address()}">${link.label()}</a></p>

@@ -1,4 +1,4 @@
-@import com.jitrace.app.text.Minute
+@import com.jitrace.app.text.MinuteFormat
 @param com.jitrace.app.text.Texts text
 @param com.jitrace.app.web.publicpage.trust.TrustPage page
 @param com.jitrace.app.web.template.LegalLinks legal
@@ -53,7 +53,7 @@
     <h2>${text.say("trust.blocks")}</h2>
     <ul>
       @for(var block : page.blocks())
-        <li>${text.say("trust.block", block.height(), Minute.of(block.time()), block.size())}<br /><code>${block.root()}</code></li>
+        <li>${text.say("trust.block", block.height(), MinuteFormat.of(block.time()), block.size())}<br /><code>${block.root()}</code></li>
       @endfor
     </ul>
     @for(var evidence : network.evidence())
@@ -72,17 +72,17 @@
       <ul>
         @for(var brand : licences.brands())
           <li><strong>${brand.name()}</strong> ${brand.domain()}<br />
-            ${text.say("trust.licence", brand.issued(), brand.granted(), Minute.of(brand.until()))}<br />
+            ${text.say("trust.licence", brand.issued(), brand.granted(), MinuteFormat.of(brand.until()))}<br />
             @if(brand.ownKey().pub().isPresent())
               ${text.say("trust.own-key")} <code>${brand.ownKey().pub().get()}</code>
             @else
               ${text.say("trust.no-own-key")}
             @endif
             @if(brand.ownKey().lapses().isPresent())
-              <br /><strong>${text.say("trust.key-lapses", Minute.of(brand.ownKey().lapses().get()))}</strong>
+              <br /><strong>${text.say("trust.key-lapses", MinuteFormat.of(brand.ownKey().lapses().get()))}</strong>
             @endif
             @if(brand.ownKey().lapsed().isPresent())
-              <br />${text.say("trust.key-lapsed", Minute.of(brand.ownKey().lapsed().get()))}
+              <br />${text.say("trust.key-lapsed", MinuteFormat.of(brand.ownKey().lapsed().get()))}
             @endif
           </li>
         @endfor

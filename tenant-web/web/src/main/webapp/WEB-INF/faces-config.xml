@@ -3,7 +3,7 @@
               xsi:schemaLocation="https://jakarta.ee/xml/ns/jakartaee https://jakarta.ee/xml/ns/jakartaee/web-facesconfig_4_0.xsd" version="4.0">
   <factory><exception-handler-factory>com.jitrace.app.web.console.layout.UnavailableOnPages</exception-handler-factory></factory>
   <application>
-    <el-resolver>com.jitrace.app.web.console.list.KnownMethods</el-resolver>
+    <el-resolver>com.jitrace.app.web.console.list.MethodCacheResolver</el-resolver>
     <system-event-listener>
       <system-event-listener-class>com.jitrace.app.web.console.list.ExportListener</system-event-listener-class>
       <system-event-class>jakarta.faces.event.PreRenderViewEvent</system-event-class>

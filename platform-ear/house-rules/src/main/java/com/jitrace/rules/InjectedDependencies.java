@@ -26,7 +26,7 @@ public final class InjectedDependencies {
     /** Clock, ids and database access say nothing about how many jobs a bean has. */
     private static final Set<String> NOT_COUNTED = Set.of(
             "java.time.Clock",
-            "com.jitrace.app.organisation.tenancy.Ids",
+            "com.jitrace.app.organisation.tenancy.IdGenerator",
             "com.jitrace.app.organisation.tenancy.Databases",
             "com.jitrace.app.organisation.unitofwork.UnitOfWork");
 

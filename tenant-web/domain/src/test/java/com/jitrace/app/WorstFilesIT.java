@@ -3,10 +3,10 @@ package com.jitrace.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.EpcisDocument;
-import com.jitrace.app.exchange.epcis.format.EpcisProblem;
+import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.goods.media.CleanPhoto;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.rules.WorstDocuments;
 import com.jitrace.rules.WorstPictures;
 import com.jitrace.rules.WorstTables;
@@ -116,7 +116,7 @@ class WorstFilesIT {
                     case "epcis" -> EpcisDocument.read(in).events().size() + " events";
                     default -> CleanPhoto.of(in.readAllBytes()).isPresent() ? "read" : "refused";
                 };
-            } catch (UnreadableTable | EpcisProblem refused) {
+            } catch (UnreadableTableException | EpcisException refused) {
                 return String.valueOf(refused.getMessage());
             }
         }

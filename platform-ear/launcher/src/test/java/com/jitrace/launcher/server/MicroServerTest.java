@@ -9,7 +9,7 @@ class MicroServerTest {
     @Test
     void aRefusedStartIsNoFaultOfAPack() {
         String log = "Caused by: jakarta.ejb.EJBException: x\n"
-                + "Caused by: com.jitrace.app.organisation.tenancy.StartRefused: The database is newer\n\tat a.b\n";
+                + "Caused by: com.jitrace.app.organisation.tenancy.StartRefusedException: The database is newer\n\tat a.b\n";
         assertThat(MicroServer.refused(log)).contains("The database is newer");
         assertThat(MicroServer.refused("Caused by: java.lang.IllegalStateException: x"))
                 .isEmpty();

@@ -1,6 +1,6 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.WrittenDay;
 import com.jitrace.app.text.WrittenNumber;
 import com.jitrace.app.text.WrittenYesNo;
@@ -42,15 +42,15 @@ final class AttributeValues {
             // a field that takes a day or a month is a text with a pattern
             return days(typed).filter(day -> attribute.check(day).isEmpty());
         }
-        String word = Spelling.fold(typed);
+        String word = SpellingNormaliser.fold(typed);
         String meant = attribute.type() instanceof ValueType.YesNo
                         || choices(attribute).contains("yes")
                 ? WrittenYesNo.read(typed).map(yes -> yes ? "yes" : "no").orElse(word)
                 : word;
         return choices(attribute).stream()
-                .filter(id -> Spelling.fold(id).equals(meant)
+                .filter(id -> SpellingNormaliser.fold(id).equals(meant)
                         || MessageBundle.LANGUAGES.stream()
-                                .anyMatch(language -> Spelling.fold(
+                                .anyMatch(language -> SpellingNormaliser.fold(
                                                 pack.texts(language).choice(attribute, id))
                                         .equals(word)));
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Translated;
 import com.jitrace.spi.PackTexts;
 import com.jitrace.spi.Phrase;
 import com.jitrace.spi.connector.Connector;
@@ -53,11 +53,11 @@ public record ConnectorDescription(
     }
 
     /** @param key "name", "help", or the id of a setting */
-    public Translated text(String key) {
+    public BilingualText text(String key) {
         return say(Phrase.key(id + "." + key));
     }
 
-    Translated say(Phrase phrase) {
-        return new Translated(english.say(phrase), chinese.say(phrase));
+    BilingualText say(Phrase phrase) {
+        return new BilingualText(english.say(phrase), chinese.say(phrase));
     }
 }

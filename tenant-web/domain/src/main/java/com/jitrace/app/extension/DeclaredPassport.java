@@ -1,6 +1,6 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.PassportField;
 import com.jitrace.spi.PassportType;
 import com.jitrace.spi.Phrase;
@@ -16,7 +16,7 @@ public record DeclaredPassport(PackDescription pack, PassportType type) {
         return type.fields().stream().filter(field -> field.id().equals(id)).findFirst();
     }
 
-    public Translated words(String key) {
-        return Translated.by(language -> pack.texts(language.locale()).say(Phrase.key(key)));
+    public BilingualText words(String key) {
+        return BilingualText.by(language -> pack.texts(language.locale()).say(Phrase.key(key)));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.Values;
@@ -55,8 +55,8 @@ public record FieldSet(PackDescription pack, List<ProductAttribute> attributes) 
     }
 
     /** The {@linkplain #problems problems} in words, by the name of their field. */
-    public Map<String, Translated> faults(Map<String, String> named) {
-        Map<String, Translated> faults = new LinkedHashMap<>();
+    public Map<String, BilingualText> faults(Map<String, String> named) {
+        Map<String, BilingualText> faults = new LinkedHashMap<>();
         for (Problem problem : problems(named)) {
             String name = problem.attributeId();
             faults.put(
@@ -65,7 +65,7 @@ public record FieldSet(PackDescription pack, List<ProductAttribute> attributes) 
                             .filter(field -> field.name().equals(name))
                             .findFirst()
                             .map(field -> field.fault(problem))
-                            .orElseGet(() -> Translated.of("packs.unknown-field", name)));
+                            .orElseGet(() -> BilingualText.of("packs.unknown-field", name)));
         }
         return faults;
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.extension;
 
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.connector.Connector;
 import com.jitrace.spi.connector.ConnectorFault;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,7 +25,7 @@ public class InstalledConnectors {
     public record Returned<T>(T value) implements Outcome<T> {}
 
     /** The connector has named a fault of its input. */
-    public record Rejected<T>(String code, Translated why) implements Outcome<T> {}
+    public record Rejected<T>(String code, BilingualText why) implements Outcome<T> {}
 
     /** The connector is missing, threw an exception or took too long. */
     public record Broken<T>() implements Outcome<T> {}

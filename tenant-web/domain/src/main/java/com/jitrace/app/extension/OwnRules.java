@@ -3,10 +3,10 @@ package com.jitrace.app.extension;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Languages;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Act;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.ItemContext;
@@ -36,8 +36,8 @@ public final class OwnRules {
     public static final OwnRules NONE = new OwnRules(0, 0, PackFile.EMPTY);
 
     /** Tells who records a step that its values are outside their limits. */
-    public static final PackFinding NOT_PASSED =
-            new PackFinding(PACK, Finding.Severity.WARN, "own-rules.not-passed", Translated.of("own-rules.not-passed"));
+    public static final PackFinding NOT_PASSED = new PackFinding(
+            PACK, Finding.Severity.WARN, "own-rules.not-passed", BilingualText.of("own-rules.not-passed"));
 
     private static final String PREFIX = PACK + ".";
     private static final int TAG_CHARACTERS = 8;

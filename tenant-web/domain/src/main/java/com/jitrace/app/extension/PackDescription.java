@@ -1,7 +1,7 @@
 package com.jitrace.app.extension;
 
 import com.jitrace.app.sync.document.StepDocument;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.Act;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ConsumerPanel;
@@ -104,13 +104,13 @@ public record PackDescription(
                 .orElse(texts.getFirst());
     }
 
-    public Translated name() {
-        return Translated.by(language -> texts(language.locale()).name());
+    public BilingualText name() {
+        return BilingualText.by(language -> texts(language.locale()).name());
     }
 
     /** A text of its bundle that has no arguments. */
-    public Translated text(String key) {
-        return Translated.by(language -> texts(language.locale()).say(Phrase.key(key)));
+    public BilingualText text(String key) {
+        return BilingualText.by(language -> texts(language.locale()).say(Phrase.key(key)));
     }
 
     /** The name of an attribute, step or report outside the pack: {@code pack.id}. */

@@ -1,7 +1,7 @@
 package com.jitrace.app.extension;
 
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.Problem;
 import com.jitrace.spi.ProductAttribute;
 import com.jitrace.spi.ValueType;
@@ -71,16 +71,16 @@ public record PackField(PackDescription pack, ProductAttribute attribute) {
     }
 
     /** The same, after the field's label. */
-    public Translated fault(Problem problem) {
+    public BilingualText fault(Problem problem) {
         if (isFile()) {
-            return Translated.of("packs.file-missing", Translated.by(language -> label(language.locale())));
+            return BilingualText.of("packs.file-missing", BilingualText.by(language -> label(language.locale())));
         }
-        return Translated.by(language -> label(language.locale()) + ": " + advice(problem, language.locale()));
+        return BilingualText.by(language -> label(language.locale()) + ": " + advice(problem, language.locale()));
     }
 
     /** Only the name is a header for it, because labels such as "Kind" occur in several packs and in other programs' exports. */
     public FileField asColumn() {
         return FileField.of(
-                name(), Translated.by(language -> label(language.locale())), List.of(FileField.spelled(name())));
+                name(), BilingualText.by(language -> label(language.locale())), List.of(FileField.spelled(name())));
     }
 }

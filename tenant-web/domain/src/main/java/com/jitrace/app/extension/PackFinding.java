@@ -1,9 +1,9 @@
 package com.jitrace.app.extension;
 
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Languages;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Finding;
 import java.util.Map;
 import java.util.function.Function;
@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  * @param further the text for consumers, by the tag of their language
  */
 public record PackFinding(
-        String pack, Finding.Severity severity, String code, Translated text, Map<String, String> further) {
-    public PackFinding(String pack, Finding.Severity severity, String code, Translated text) {
+        String pack, Finding.Severity severity, String code, BilingualText text, Map<String, String> further) {
+    public PackFinding(String pack, Finding.Severity severity, String code, BilingualText text) {
         this(pack, severity, code, text, Map.of());
     }
 
@@ -38,7 +38,7 @@ public record PackFinding(
 
     /** The platform's own word that the pack has failed. */
     static PackFinding ofFailure(PackDescription pack, Finding.Severity severity, String key) {
-        return new PackFinding(pack.id(), severity, key, Translated.of(key, pack.name()));
+        return new PackFinding(pack.id(), severity, key, BilingualText.of(key, pack.name()));
     }
 
     public boolean stops() {

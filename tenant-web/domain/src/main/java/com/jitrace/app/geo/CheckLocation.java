@@ -22,13 +22,16 @@ public record CheckLocation(String area, List<String> nearby, boolean located) {
         return new CheckLocation(area, List.of(), false);
     }
 
-    /** @param cities as {@link Towns#near} gives them, the nearest first */
+    /** @param cities as {@link NearestTownFinder#near} gives them, the nearest first */
     public static CheckLocation located(List<String> cities) {
         return cities.isEmpty()
                 ? NONE
                 : new CheckLocation(
                         cities.getFirst(),
-                        cities.stream().limit(Towns.CITIES_MAX).skip(1).toList(),
+                        cities.stream()
+                                .limit(NearestTownFinder.CITIES_MAX)
+                                .skip(1)
+                                .toList(),
                         true);
     }
 
@@ -38,12 +41,12 @@ public record CheckLocation(String area, List<String> nearby, boolean located) {
 
     /** ISO 3166, or "". */
     public String region() {
-        return Areas.region(area);
+        return AreaHierarchy.region(area);
     }
 
     /** "" if only a region or a country is known. */
     public String division() {
-        return Divisions.known(area) ? area : "";
+        return AdministrativeDivisions.known(area) ? area : "";
     }
 
     /** Each area in which the consumer may be. */

@@ -1,6 +1,6 @@
 package com.jitrace.app.geo;
 
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -79,7 +79,7 @@ record ChineseAddress(List<ChineseDivision> meanings, String rest, boolean doubt
             return NONE;
         }
         String text = POSTCODE_AND_COUNTRY
-                .matcher(Spelling.plain(typed.substring(0, Math.min(typed.length(), TEXT_CHARACTERS_MAX))))
+                .matcher(SpellingNormaliser.plain(typed.substring(0, Math.min(typed.length(), TEXT_CHARACTERS_MAX))))
                 .replaceFirst("");
         List<Reading> readings = new ArrayList<>();
         follow(text, within.map(known -> new Reading(known, 0, 0, true)), readings);

@@ -100,7 +100,7 @@ record ChineseDivision(
 
     private static Map<String, ChineseDivision> load() {
         Map<String, ChineseDivision> all = new LinkedHashMap<>();
-        PackedLines.read(
+        CompressedTableReader.read(
                 "china-divisions.csv.gz",
                 fields -> all.put(
                         fields[0],

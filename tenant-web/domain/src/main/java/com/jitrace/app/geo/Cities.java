@@ -1,7 +1,7 @@
 package com.jitrace.app.geo;
 
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -41,8 +41,8 @@ public final class Cities {
                 return name;
             }
             return chinese.isEmpty()
-                    ? Divisions.of(region, name)
-                            .flatMap(Divisions::chinese)
+                    ? AdministrativeDivisions.of(region, name)
+                            .flatMap(AdministrativeDivisions::chinese)
                             .map(ChineseDivision::name)
                             .orElse(name)
                     : chinese;
@@ -181,11 +181,12 @@ public final class Cities {
 
     /** The same among the cities of an area. */
     static Optional<String> dominantRegion(String typed, String area) {
-        if (Areas.contains(area, "CN") && !official(typed).isEmpty()) {
+        if (AreaHierarchy.contains(area, "CN") && !official(typed).isEmpty()) {
             return onlyRegion(typed);
         }
         List<Integer> found = Indexed.NAMES.find(typed).stream()
-                .filter(city -> Areas.contains(area, Loaded.ALL.get(city).city().country()))
+                .filter(city ->
+                        AreaHierarchy.contains(area, Loaded.ALL.get(city).city().country()))
                 .toList();
         if (found.isEmpty()) {
             return Optional.empty();
@@ -260,7 +261,9 @@ public final class Cities {
         if (area.isEmpty()) {
             return List.of();
         }
-        String code = Countries.known(Areas.fromChain(area)) ? Areas.country(area) : Areas.mainRegion(area);
+        String code = Countries.known(AreaHierarchy.fromChain(area))
+                ? AreaHierarchy.country(area)
+                : AreaHierarchy.mainRegion(area);
         return Loaded.ALL.stream()
                 .filter(entry -> entry.city().region().equals(code)
                         || entry.city().country().equals(code))
@@ -270,9 +273,9 @@ public final class Cities {
 
     /** The centre of a region, or those of a country's regions. */
     static List<Point> centres(String area) {
-        return (Countries.known(Areas.fromChain(area))
-                        ? Regions.codesOf(Areas.country(area))
-                        : Stream.of(Areas.mainRegion(area)))
+        return (Countries.known(AreaHierarchy.fromChain(area))
+                        ? Regions.codesOf(AreaHierarchy.country(area))
+                        : Stream.of(AreaHierarchy.mainRegion(area)))
                 .flatMap(region -> Stream.ofNullable(Loaded.CENTRES.get(region)))
                 .toList();
     }
@@ -299,14 +302,14 @@ public final class Cities {
     }
 
     private static List<String> names(String name, String... chinese) {
-        return Stream.concat(Stream.of(Spelling.fold(name)), Arrays.stream(chinese))
+        return Stream.concat(Stream.of(SpellingNormaliser.fold(name)), Arrays.stream(chinese))
                 .filter(one -> !one.isEmpty())
                 .toList();
     }
 
     private static List<Entry> load() {
         List<Entry> all = new ArrayList<>();
-        PackedLines.read("cities.csv.gz", parts -> {
+        CompressedTableReader.read("cities.csv.gz", parts -> {
             String country = parts[1].intern();
             String region = parts[2].isEmpty() ? Countries.asRegion(country) : (country + "-" + parts[2]).intern();
             String[] chinese = parts[5].split("/", -1);

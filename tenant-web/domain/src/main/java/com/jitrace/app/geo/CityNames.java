@@ -1,6 +1,6 @@
 package com.jitrace.app.geo;
 
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +23,7 @@ final class CityNames {
         }
         int[] people = new int[names.size()];
         LongStream.Builder others = LongStream.builder();
-        PackedLines.read("city-names.csv.gz", fields -> {
+        CompressedTableReader.read("city-names.csv.gz", fields -> {
             int city = Integer.parseInt(fields[0]);
             people[city] = Integer.parseInt(fields[1]);
             Arrays.stream(fields).skip(2).forEach(name -> others.add(key(folded(name)) | city));
@@ -38,7 +38,7 @@ final class CityNames {
 
     /** Also without the Chinese character for "city". */
     static String folded(String name) {
-        String folded = Spelling.fold(name);
+        String folded = SpellingNormaliser.fold(name);
         return folded.length() > 2 && folded.endsWith("市") ? folded.substring(0, folded.length() - 1) : folded;
     }
 

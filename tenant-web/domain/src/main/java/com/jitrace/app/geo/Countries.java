@@ -1,7 +1,7 @@
 package com.jitrace.app.geo;
 
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -25,11 +25,13 @@ public final class Countries {
 
         static {
             for (Language language : Language.CONSOLE) {
-                CODES.forEach(code -> USUAL.put(Spelling.fold(Regions.countryName(code, language)), code));
+                CODES.forEach(code -> USUAL.put(SpellingNormaliser.fold(Regions.countryName(code, language)), code));
             }
-            PackedLines.read("region-names.csv.gz", names -> {
+            CompressedTableReader.read("region-names.csv.gz", names -> {
                 if (known(names[0])) {
-                    Stream.of(names).skip(1).forEach(name -> FURTHER.putIfAbsent(Spelling.fold(name), names[0]));
+                    Stream.of(names)
+                            .skip(1)
+                            .forEach(name -> FURTHER.putIfAbsent(SpellingNormaliser.fold(name), names[0]));
                 }
             });
         }
@@ -41,11 +43,11 @@ public final class Countries {
 
     /** The country with this name. A foreign name gives way to a region of another country: Granada is in Spain, and is Spanish for Grenada. */
     public static Optional<String> named(String typed) {
-        String name = Spelling.fold(typed);
+        String name = SpellingNormaliser.fold(typed);
         return Optional.ofNullable(Indexed.USUAL.get(name))
                 .or(() -> Optional.ofNullable(Indexed.FURTHER.get(name))
-                        .filter(code ->
-                                Regions.usuallyNamed(typed).stream().allMatch(region -> Areas.contains(code, region))));
+                        .filter(code -> Regions.usuallyNamed(typed).stream()
+                                .allMatch(region -> AreaHierarchy.contains(code, region))));
     }
 
     /** The country with this name, or this code of two or three letters. */

@@ -10,7 +10,7 @@ final class RegionTranslations {
     private static final Map<String, Map<String, String>> BY_LANGUAGE = new HashMap<>();
 
     static {
-        PackedLines.read(
+        CompressedTableReader.read(
                 "region-translations.csv.gz",
                 row -> BY_LANGUAGE
                         .computeIfAbsent(row[0], first -> new HashMap<>())

@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.ibm.icu.util.ULocale;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.Texts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -59,7 +59,7 @@ public final class Regions {
                     add(USUAL, name(code, language), code);
                 }
             });
-            PackedLines.read(
+            CompressedTableReader.read(
                     "region-names.csv.gz",
                     names -> Arrays.stream(names)
                             .skip(1)
@@ -69,7 +69,7 @@ public final class Regions {
 
         private static void add(Map<String, List<String>> codes, String name, String code) {
             codes.merge(
-                    Spelling.fold(name),
+                    SpellingNormaliser.fold(name),
                     List.of(code),
                     (some, more) -> Stream.concat(some.stream(), more.stream())
                             .distinct()
@@ -129,7 +129,7 @@ public final class Regions {
                     .map(ChineseDivision::code)
                     .toList();
         }
-        String wanted = Spelling.fold(typed);
+        String wanted = SpellingNormaliser.fold(typed);
         return Stream.of(Indexed.USUAL, Indexed.FURTHER)
                 .flatMap(names -> Stream.of(wanted, wanted.replaceFirst("(市|省|自治区|区)$", ""))
                         .map(name -> List.copyOf(names.getOrDefault(name, List.of()))))
@@ -149,7 +149,7 @@ public final class Regions {
      * has, or by a Chinese address. Empty when there is none or several.
      */
     public static Optional<String> read(String typed) {
-        Optional<String> code = code(Areas.region(firstWord(typed))).filter(Regions::known);
+        Optional<String> code = code(AreaHierarchy.region(firstWord(typed))).filter(Regions::known);
         if (code.isPresent()) {
             return code;
         }
@@ -159,19 +159,19 @@ public final class Regions {
         }
         // without its dash, a code is also a word: "Inga" is not IN-GA
         List<String> named = named(typed).stream()
-                .filter(one -> !Spelling.fold(one).equals(Spelling.fold(typed)))
+                .filter(one -> !SpellingNormaliser.fold(one).equals(SpellingNormaliser.fold(typed)))
                 .toList();
         return outermost(named);
     }
 
     /** Where a suggestion like "DE-HH · Hamburg, Germany" has its code. */
     static String firstWord(String typed) {
-        return Spelling.plain(typed).split("[\\s·,]+", 2)[0];
+        return SpellingNormaliser.plain(typed).split("[\\s·,]+", 2)[0];
     }
 
     /** Suggestions for an incomplete text: regions whose name, code or country begins with it, matching names first; at most twelve. */
     public static List<Choice> proposals(String typed, Language language) {
-        String wanted = Spelling.fold(typed);
+        String wanted = SpellingNormaliser.fold(typed);
         if (wanted.isEmpty()) {
             return List.of();
         }
@@ -185,18 +185,21 @@ public final class Regions {
     }
 
     private static int rank(String code, String wanted, Language language) {
-        if (Spelling.fold(regionName(code, language)).startsWith(wanted)) {
+        if (SpellingNormaliser.fold(regionName(code, language)).startsWith(wanted)) {
             return 0;
         }
-        if (Spelling.fold(code).startsWith(wanted)) {
+        if (SpellingNormaliser.fold(code).startsWith(wanted)) {
             return 1;
         }
-        return Spelling.fold(countryName(code.substring(0, 2), language)).startsWith(wanted) ? 2 : NO_RANK;
+        return SpellingNormaliser.fold(countryName(code.substring(0, 2), language))
+                        .startsWith(wanted)
+                ? 2
+                : NO_RANK;
     }
 
     /** The regions that have this name in English or Chinese. */
     static List<String> usuallyNamed(String typed) {
-        return Indexed.USUAL.getOrDefault(Spelling.fold(typed), List.of());
+        return Indexed.USUAL.getOrDefault(SpellingNormaliser.fold(typed), List.of());
     }
 
     static Stream<String> codesOf(String country) {
@@ -212,7 +215,7 @@ public final class Regions {
     /** The only one of these regions, or the one that contains all others, like the Community of Madrid with its province. */
     static Optional<String> outermost(List<String> regions) {
         return regions.stream()
-                .filter(outer -> regions.stream().allMatch(inner -> Areas.contains(outer, inner)))
+                .filter(outer -> regions.stream().allMatch(inner -> AreaHierarchy.contains(outer, inner)))
                 .findFirst();
     }
 
@@ -223,7 +226,7 @@ public final class Regions {
 
     /** The regions whose code or name is most similar to the text, best first; at most three. */
     public static List<String> nearest(String typed) {
-        String wanted = Spelling.fold(typed);
+        String wanted = SpellingNormaliser.fold(typed);
         return NAMES.entrySet().stream()
                 .map(e -> Map.entry(e.getKey(), nearness(wanted, e.getValue())))
                 .filter(e -> e.getValue() <= Math.max(1, wanted.length() / 3))
@@ -235,10 +238,10 @@ public final class Regions {
 
     private static int nearness(String wanted, String[] names) {
         return Math.min(
-                EditDistance.distance(wanted, Spelling.fold(names[0])),
+                EditDistance.distance(wanted, SpellingNormaliser.fold(names[0])),
                 Math.min(
-                        EditDistance.distance(wanted, Spelling.fold(names[1])),
-                        EditDistance.distance(wanted, Spelling.fold(names[2]))));
+                        EditDistance.distance(wanted, SpellingNormaliser.fold(names[1])),
+                        EditDistance.distance(wanted, SpellingNormaliser.fold(names[2]))));
     }
 
     /** Any area as its readers write it: "Shantou, Guangdong, China", or 广东省汕头市. An unknown code is returned unchanged. */
@@ -251,7 +254,9 @@ public final class Regions {
         } else if (TownArea.of(code).isPresent()) {
             return TownArea.of(code).get().name(language);
         } else if (!NAMES.containsKey(code)) {
-            return Areas.fromChain(code).matches("[A-Z]{2}") ? countryName(Areas.country(code), language) : code;
+            return AreaHierarchy.fromChain(code).matches("[A-Z]{2}")
+                    ? countryName(AreaHierarchy.country(code), language)
+                    : code;
         }
         String region = regionName(code, language);
         String country = countryName(code.substring(0, 2), language);
@@ -263,7 +268,7 @@ public final class Regions {
         if (NAMES.containsKey(code)) {
             return regionName(code, language);
         }
-        return Divisions.chinese(code)
+        return AdministrativeDivisions.chinese(code)
                 .map(division -> language.equals(Language.CHINESE) ? division.name() : division.english())
                 .or(() -> TownArea.of(code).map(town -> town.shortName(language)))
                 .orElseGet(() -> name(code, language));
@@ -279,9 +284,9 @@ public final class Regions {
             return place;
         }
         Optional<String> division = code.startsWith("CN") || language.equals(Language.CHINESE)
-                ? Divisions.of(code, city)
+                ? AdministrativeDivisions.of(code, city)
                 : Optional.empty();
-        if (division.flatMap(Divisions::chinese).isPresent()) {
+        if (division.flatMap(AdministrativeDivisions::chinese).isPresent()) {
             return name(division.get(), language);
         }
         return within(division.map(town -> shortName(town, language)).orElse(city), place, language);

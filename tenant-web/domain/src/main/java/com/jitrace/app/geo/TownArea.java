@@ -3,7 +3,7 @@ package com.jitrace.app.geo;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -29,14 +29,14 @@ record TownArea(Cities.Located town, int kilometres, List<String> regions) {
             .build();
 
     static Optional<TownArea> of(String code) {
-        return code.indexOf('.') < 0 || code.length() > Divisions.CODE_CHARACTERS_MAX
+        return code.indexOf('.') < 0 || code.length() > AdministrativeDivisions.CODE_CHARACTERS_MAX
                 ? Optional.empty()
                 : BY_CODE.get(code, TownArea::read);
     }
 
     /** Empty in China, whose divisions have official codes, and for the few names that cannot be written in ASCII. */
     static Optional<String> codeOf(Cities.City city) {
-        return Optional.of(city.area() + "." + Spelling.fold(city.name()))
+        return Optional.of(city.area() + "." + SpellingNormaliser.fold(city.name()))
                 .filter(code -> !code.startsWith("CN") && CODE.matcher(code).matches());
     }
 
@@ -80,7 +80,7 @@ record TownArea(Cities.Located town, int kilometres, List<String> regions) {
     /** @param area of ISO 3166 */
     boolean liesIn(String area) {
         return (kilometres == 0 && area.equals(town.part()))
-                || regions.stream().allMatch(region -> Areas.contains(area, region));
+                || regions.stream().allMatch(region -> AreaHierarchy.contains(area, region));
     }
 
     String shortName(Language language) {

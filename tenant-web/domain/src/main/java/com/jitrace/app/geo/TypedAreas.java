@@ -1,7 +1,7 @@
 package com.jitrace.app.geo;
 
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * A list of areas as a person types it, with commas between them: countries and regions by names in any language or by codes, China's prefectures
  * and counties, and elsewhere a town with a radius, like "Lyon + 50 km".
  *
- * @param codes ISO 3166-1 and 3166-2, {@link Divisions}, or "*" for everywhere
+ * @param codes ISO 3166-1 and 3166-2, {@link AdministrativeDivisions}, or "*" for everywhere
  * @param unread the words that name no area, or several; reading stops after the first 20
  */
 public record TypedAreas(Set<String> codes, List<String> unread) {
@@ -31,7 +31,7 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
 
     public static TypedAreas read(String typed) {
         TypedAreas areas = new TypedAreas(new TreeSet<>(), new ArrayList<>());
-        for (String part : Spelling.plain(typed).split("[;、\\n]", -1)) {
+        for (String part : SpellingNormaliser.plain(typed).split("[;、\\n]", -1)) {
             if (areas.hasEnoughUnread()) {
                 break;
             }
@@ -65,15 +65,15 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
         List<String> wide =
                 read.codes.stream().filter(code -> !code.equals("*")).toList();
         List<String> inner = wide.stream()
-                .filter(Divisions::known)
-                .filter(division ->
-                        wide.stream().anyMatch(area -> !area.equals(division) && Areas.contains(area, division)))
+                .filter(AdministrativeDivisions::known)
+                .filter(division -> wide.stream()
+                        .anyMatch(area -> !area.equals(division) && AreaHierarchy.contains(area, division)))
                 .toList();
         if (inner.isEmpty()) {
             codes.addAll(read.codes);
         } else {
             inner.stream()
-                    .filter(division -> read.codes.stream().allMatch(area -> Areas.contains(area, division)))
+                    .filter(division -> read.codes.stream().allMatch(area -> AreaHierarchy.contains(area, division)))
                     .findFirst()
                     .ifPresentOrElse(codes::add, () -> unread.add(list.strip()));
         }
@@ -103,9 +103,9 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
             return new TypedPlace("", town)
                     .certain()
                     .or(() -> Cities.dominantRegion(town))
-                    .flatMap(region -> Divisions.of(region, town.split(",", 2)[0]))
+                    .flatMap(region -> AdministrativeDivisions.of(region, town.split(",", 2)[0]))
                     .map(code -> code + "+" + radius.group(2))
-                    .filter(Divisions::known);
+                    .filter(AdministrativeDivisions::known);
         }
         List<String> parts = List.of(text.split("\\s*,\\s*", NAME_PARTS_MAX));
         for (int at = 1; at < parts.size(); at++) {
@@ -114,8 +114,9 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
                     .flatMap(ChineseDivision::of)
                     .filter(province -> !ChineseAddress.hasChinese(text)
                             && Regions.named(parts.getFirst()).isEmpty())
-                    .flatMap(province -> Divisions.inEnglish(town, province))
-                    .filter(found -> Spelling.fold(found.englishInProvince()).equals(Spelling.fold(town)));
+                    .flatMap(province -> AdministrativeDivisions.inEnglish(town, province))
+                    .filter(found ->
+                            SpellingNormaliser.fold(found.englishInProvince()).equals(SpellingNormaliser.fold(town)));
             if (division.isPresent()) {
                 return division.map(ChineseDivision::code);
             }
@@ -150,7 +151,8 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
 
     private void add(String name) {
         Optional<String> division = Optional.of(name)
-                .filter(code -> Divisions.known(code) && !(code.contains(".") && Divisions.isCity(code)))
+                .filter(code -> AdministrativeDivisions.known(code)
+                        && !(code.contains(".") && AdministrativeDivisions.isCity(code)))
                 .or(() -> inOnePiece(name));
         if (division.isPresent() || name.equals("全国")) {
             codes.add(division.orElse("CN"));
@@ -171,7 +173,7 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
         // Georgia is a country and a region of another one
         boolean both = country.isPresent()
                 && region.filter(Regions.usuallyNamed(name)::contains).isPresent()
-                && !Areas.contains(country.get(), region.get());
+                && !AreaHierarchy.contains(country.get(), region.get());
         country.map(code -> Countries.asRegion(code).isEmpty() ? code : Countries.asRegion(code))
                 .or(() -> region)
                 .or(() -> chineseCity(name))
@@ -185,8 +187,9 @@ public record TypedAreas(Set<String> codes, List<String> unread) {
                 .certain()
                 .or(() -> Cities.dominantRegion(name))
                 .flatMap(ChineseDivision::of)
-                .flatMap(province -> Divisions.inEnglish(name, province))
+                .flatMap(province -> AdministrativeDivisions.inEnglish(name, province))
                 .map(ChineseDivision::code)
-                .filter(code -> Divisions.chineseCitiesCalled(name).stream().allMatch(code::equals));
+                .filter(code -> AdministrativeDivisions.chineseCitiesCalled(name).stream()
+                        .allMatch(code::equals));
     }
 }

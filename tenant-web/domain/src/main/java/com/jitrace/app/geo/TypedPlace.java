@@ -1,7 +1,7 @@
 package com.jitrace.app.geo;
 
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -41,7 +41,8 @@ public record TypedPlace(String region, String city, String country) {
 
     /** The finest area that the texts name for certain: a division if there is one, else the same as {@link #certain}. */
     public Optional<String> area() {
-        return certain().map(code -> Divisions.of(code, cityIn(code)).orElse(code));
+        return certain()
+                .map(code -> AdministrativeDivisions.of(code, cityIn(code)).orElse(code));
     }
 
     /**
@@ -56,7 +57,7 @@ public record TypedPlace(String region, String city, String country) {
         Optional<ChineseDivision> division = address().certain().filter(one -> !one.isProvince());
         if (division.isPresent()) {
             // what a released version recorded rightly keeps its spelling, because sites are recognised by it
-            boolean complete = Divisions.of(code, city)
+            boolean complete = AdministrativeDivisions.of(code, city)
                             .filter(division.get().code()::equals)
                             .isPresent()
                     && ChineseAddress.read(city, ChineseDivision.of(code))
@@ -68,7 +69,7 @@ public record TypedPlace(String region, String city, String country) {
         boolean townAsRegion = city.isBlank()
                 && code().isEmpty()
                 && namedRegions().isEmpty()
-                && Divisions.of(code, town).isPresent();
+                && AdministrativeDivisions.of(code, town).isPresent();
         return townAsRegion ? town : city;
     }
 
@@ -78,7 +79,7 @@ public record TypedPlace(String region, String city, String country) {
         if (!(inChina || country.isBlank()) || isDirection()) {
             return ChineseAddress.NONE;
         }
-        Optional<ChineseDivision> byCode = Divisions.chinese(Regions.firstWord(region));
+        Optional<ChineseDivision> byCode = AdministrativeDivisions.chinese(Regions.firstWord(region));
         if (byCode.isPresent()) {
             return Optional.of(ChineseAddress.read(city, byCode))
                     .filter(address -> !address.meanings().isEmpty())
@@ -99,16 +100,16 @@ public record TypedPlace(String region, String city, String country) {
                         || Stream.concat(
                                         Regions.named(region + city).stream(), Cities.regionsOf(region + city).stream())
                                 .anyMatch(code -> address.meanings().stream()
-                                        .noneMatch(one -> Areas.contains(code, one.code()))));
+                                        .noneMatch(one -> AreaHierarchy.contains(code, one.code()))));
         return alsoElsewhere ? new ChineseAddress(address.meanings(), address.rest(), true, false) : address;
     }
 
     /** The {@link #choices} as texts for a region's field, like "CN-110105 · 北京市朝阳区"; "" if there are none. */
     public String choicesAsTyped(Language language) {
         return choices().stream()
-                .map(area -> Divisions.chinese(area).isPresent() ? area : Areas.region(area))
+                .map(area -> AdministrativeDivisions.chinese(area).isPresent() ? area : AreaHierarchy.region(area))
                 .distinct()
-                .map(area -> Areas.asTyped(area, language))
+                .map(area -> AreaHierarchy.asTyped(area, language))
                 .collect(Collectors.joining("; "));
     }
 
@@ -118,8 +119,8 @@ public record TypedPlace(String region, String city, String country) {
         List<String> divisions =
                 address().meanings().stream().map(ChineseDivision::code).toList();
         Stream<String> others = candidates().stream()
-                .filter(code -> !Areas.overlap(divisions, code))
-                .map(code -> Divisions.of(code, town).orElse(code));
+                .filter(code -> !AreaHierarchy.overlap(divisions, code))
+                .map(code -> AdministrativeDivisions.of(code, town).orElse(code));
         return Stream.concat(divisions.stream(), others).distinct().toList();
     }
 
@@ -144,11 +145,11 @@ public record TypedPlace(String region, String city, String country) {
 
     private Optional<String> inCountry(String area) {
         if (code().isPresent()) {
-            return code().filter(code -> Areas.contains(area, code));
+            return code().filter(code -> AreaHierarchy.contains(area, code));
         }
         List<String> named = Stream.concat(
                         Stream.of(abbreviatedIn(area)).filter(Regions::known), namedRegions().stream())
-                .filter(code -> Areas.contains(area, code))
+                .filter(code -> AreaHierarchy.contains(area, code))
                 .toList();
         if (!named.isEmpty()) {
             return Regions.outermost(named.stream().filter(this::hasCity).toList())
@@ -178,18 +179,19 @@ public record TypedPlace(String region, String city, String country) {
             case 3 -> new TypedPlace(parts.get(1), parts.getFirst(), parts.getLast()).certain();
             default ->
                 Regions.outermost(new TypedPlace("", typed).cityRegions(EVERYWHERE))
-                        .filter(code -> Areas.contains(Countries.named(typed).orElse(EVERYWHERE), code))
+                        .filter(code ->
+                                AreaHierarchy.contains(Countries.named(typed).orElse(EVERYWHERE), code))
                         .filter(code -> !code.startsWith("CN-")
-                                || Divisions.chineseCitiesCalled(typed).stream()
-                                        .allMatch(other -> Areas.contains(code, other)));
+                                || AdministrativeDivisions.chineseCitiesCalled(typed).stream()
+                                        .allMatch(other -> AreaHierarchy.contains(code, other)));
         };
     }
 
     /** "FL" with Miami, or "FR" with Lyon. */
     private Optional<String> abbreviatedRegionOfCity() {
         return Regions.outermost(cityRegions(EVERYWHERE).stream()
-                .filter(code -> Areas.contains(code, abbreviatedIn(Areas.country(code)))
-                        || Areas.country(code).equalsIgnoreCase(region.strip()))
+                .filter(code -> AreaHierarchy.contains(code, abbreviatedIn(AreaHierarchy.country(code)))
+                        || AreaHierarchy.country(code).equalsIgnoreCase(region.strip()))
                 .filter(code -> code.length() > 2)
                 .toList());
     }
@@ -201,9 +203,9 @@ public record TypedPlace(String region, String city, String country) {
     /** A code is taken as it is, also from a suggestion like "DE-HH · Hamburg, Germany" or "FR · France". */
     private Optional<String> code() {
         String first = Regions.firstWord(region);
-        return Regions.code(region.contains("·") ? Areas.onChain(first) : first)
-                .filter(Areas::known)
-                .map(Areas::fromChain);
+        return Regions.code(region.contains("·") ? AreaHierarchy.onChain(first) : first)
+                .filter(AreaHierarchy::known)
+                .map(AreaHierarchy::fromChain);
     }
 
     /** Without its dash, a code is also a word: "Inga" is not IN-GA. */
@@ -211,7 +213,7 @@ public record TypedPlace(String region, String city, String country) {
         return region.isBlank()
                 ? List.of()
                 : Regions.named(region).stream()
-                        .filter(code -> !Spelling.fold(code).equals(Spelling.fold(region)))
+                        .filter(code -> !SpellingNormaliser.fold(code).equals(SpellingNormaliser.fold(region)))
                         .toList();
     }
 
@@ -219,21 +221,21 @@ public record TypedPlace(String region, String city, String country) {
         return city.isBlank()
                 ? List.of()
                 : Cities.regionsOf(city).stream()
-                        .filter(code -> Areas.contains(area, code))
+                        .filter(code -> AreaHierarchy.contains(area, code))
                         .toList();
     }
 
     private boolean hasCity(String code) {
-        return Areas.overlap(cityRegions(EVERYWHERE), code);
+        return AreaHierarchy.overlap(cityRegions(EVERYWHERE), code);
     }
 
     private boolean isDirection() {
-        return DIRECTION.matcher(Spelling.fold(region)).matches();
+        return DIRECTION.matcher(SpellingNormaliser.fold(region)).matches();
     }
 
     /** Small places are not listed, so only a large city elsewhere, or one that exists only abroad, speaks against a region. */
     private boolean contradictsCity(String code) {
-        String area = Areas.country(code);
+        String area = AreaHierarchy.country(code);
         return !cityRegions(EVERYWHERE).isEmpty()
                 && !isDistrictOf(code)
                 && (cityRegions(area).isEmpty()
@@ -257,8 +259,8 @@ public record TypedPlace(String region, String city, String country) {
                         regions(region.isBlank() ? Cities.named(city) : Cities.called(city)),
                         namedRegions(),
                         regions(Cities.called(region)),
-                        Divisions.chineseCitiesCalled(region + city).stream()
-                                .map(Areas::region)
+                        AdministrativeDivisions.chineseCitiesCalled(region + city).stream()
+                                .map(AreaHierarchy::region)
                                 .toList())
                 .flatMap(List::stream)
                 .toList();
@@ -267,7 +269,7 @@ public record TypedPlace(String region, String city, String country) {
                 && Cities.called(region).isEmpty()
                 && address().meanings().isEmpty();
         return Stream.concat(misspelt ? Regions.nearest(region).stream() : Stream.empty(), named.stream())
-                .filter(code -> Areas.contains(area, code))
+                .filter(code -> AreaHierarchy.contains(area, code))
                 .distinct()
                 .toList();
     }

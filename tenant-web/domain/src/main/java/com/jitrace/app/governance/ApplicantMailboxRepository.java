@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.Dependent;
@@ -13,7 +13,7 @@ import org.hibernate.Session;
 class ApplicantMailboxRepository {
 
     /** @param sealedKey opens the page of the application */
-    record Mailbox(Recipient to, String sealedKey) {}
+    record Mailbox(MailRecipient to, String sealedKey) {}
 
     private final Session session;
 
@@ -22,7 +22,7 @@ class ApplicantMailboxRepository {
         this.session = session;
     }
 
-    void insert(String applicationId, Recipient to, String sealedKey) {
+    void insert(String applicationId, MailRecipient to, String sealedKey) {
         // the row refers to the application, which may not be written yet
         session.flush();
         Sql.of(
@@ -41,7 +41,8 @@ class ApplicantMailboxRepository {
                 .first(
                         session,
                         row -> new Mailbox(
-                                new Recipient(row.getString("address"), Language.ofStored(row.getString("language"))),
+                                new MailRecipient(
+                                        row.getString("address"), Language.ofStored(row.getString("language"))),
                                 row.getString("sealed_key")));
     }
 

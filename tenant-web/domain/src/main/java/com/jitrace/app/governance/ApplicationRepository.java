@@ -1,6 +1,6 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
@@ -24,45 +24,46 @@ class ApplicationRepository implements RestoredControlLinks {
     }
 
     /** The application for which a proposal with this content was made. */
-    Optional<Application> ofProposal(CanonicalJson content) {
+    Optional<BrandApplication> ofProposal(CanonicalJson content) {
         return content.fields().containsKey("application")
-                ? Optional.ofNullable(session.find(Application.class, content.text("application")))
+                ? Optional.ofNullable(session.find(BrandApplication.class, content.text("application")))
                 : Optional.empty();
     }
 
-    List<Application> waiting() {
+    List<BrandApplication> waiting() {
         return session.createQuery(
-                        "from Application a where a.state in (:states) order by a.createdAt, a.id", Application.class)
-                .setParameterList("states", List.of(Application.State.OPEN, Application.State.PROPOSED))
-                .setMaxResults(Applying.OPEN_MAX)
+                        "from BrandApplication a where a.state in (:states) order by a.createdAt, a.id",
+                        BrandApplication.class)
+                .setParameterList("states", List.of(BrandApplication.State.OPEN, BrandApplication.State.PROPOSED))
+                .setMaxResults(BrandApplicationService.OPEN_MAX)
                 .list();
     }
 
-    List<Application> list(int offset, int rowsMax) {
+    List<BrandApplication> list(int offset, int rowsMax) {
         return session.createQuery(
-                        "from Application a order by case when a.state = :open then 0 else 1 end, sign(a.provedAt) desc, a.createdAt desc, a.id",
-                        Application.class)
-                .setParameter("open", Application.State.OPEN)
+                        "from BrandApplication a order by case when a.state = :open then 0 else 1 end, sign(a.provedAt) desc, a.createdAt desc, a.id",
+                        BrandApplication.class)
+                .setParameter("open", BrandApplication.State.OPEN)
                 .setFirstResult(offset)
                 .setMaxResults(rowsMax)
                 .list();
     }
 
-    List<Application> open(int rowsMax) {
+    List<BrandApplication> open(int rowsMax) {
         return session.createQuery(
-                        "from Application a where a.state = :open order by sign(a.provedAt) desc, a.createdAt, a.id",
-                        Application.class)
-                .setParameter("open", Application.State.OPEN)
+                        "from BrandApplication a where a.state = :open order by sign(a.provedAt) desc, a.createdAt, a.id",
+                        BrandApplication.class)
+                .setParameter("open", BrandApplication.State.OPEN)
                 .setMaxResults(rowsMax)
                 .list();
     }
 
-    Optional<Application> find(String id) {
-        return Optional.ofNullable(session.find(Application.class, id));
+    Optional<BrandApplication> find(String id) {
+        return Optional.ofNullable(session.find(BrandApplication.class, id));
     }
 
-    Optional<Application> lock(String id) {
-        return RowLocks.lock(session, Application.class, id);
+    Optional<BrandApplication> lock(String id) {
+        return RowLocks.lock(session, BrandApplication.class, id);
     }
 
     long countProposed(OrganisationId partner) {
@@ -70,7 +71,7 @@ class ApplicationRepository implements RestoredControlLinks {
                 .number(session);
     }
 
-    void insert(Application application) {
+    void insert(BrandApplication application) {
         session.persist(application);
     }
 
@@ -84,9 +85,9 @@ class ApplicationRepository implements RestoredControlLinks {
                 .texts(session);
     }
 
-    Optional<Application> findByKey(String key) {
-        return session.createQuery("from Application a where a.keyHash = :hash", Application.class)
-                .setParameter("hash", Secrets.sha256(key))
+    Optional<BrandApplication> findByKey(String key) {
+        return session.createQuery("from BrandApplication a where a.keyHash = :hash", BrandApplication.class)
+                .setParameter("hash", SecretTokens.sha256(key))
                 .uniqueResultOptional();
     }
 

@@ -1,15 +1,15 @@
 package com.jitrace.app.governance;
 
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.Invitations;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.tenancy.Newcomer;
+import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.organisation.tenancy.NewBrand;
 import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,71 +20,71 @@ import java.util.Set;
 /** Applies a signed proposal to the platform; every step can be repeated. */
 @ApplicationScoped
 class ProposalExecution {
-    private final Organisations organisations;
-    private final Partners partners;
-    private final Invitations invitations;
+    private final OrganisationDirectory organisationDirectory;
+    private final PartnerLookup partnerLookup;
+    private final InvitationService invitationService;
     private final Clock clock;
-    private final Applications applications;
-    private final Accounts accounts;
+    private final ApplicationWorkflow applicationWorkflow;
+    private final AccountService accountService;
 
     @Inject
     ProposalExecution(
-            Organisations organisations,
-            Partners partners,
-            Invitations invitations,
+            OrganisationDirectory organisationDirectory,
+            PartnerLookup partnerLookup,
+            InvitationService invitationService,
             Clock clock,
-            Applications applications,
-            Accounts accounts) {
-        this.accounts = accounts;
-        this.organisations = organisations;
-        this.partners = partners;
-        this.invitations = invitations;
+            ApplicationWorkflow applicationWorkflow,
+            AccountService accountService) {
+        this.accountService = accountService;
+        this.organisationDirectory = organisationDirectory;
+        this.partnerLookup = partnerLookup;
+        this.invitationService = invitationService;
         this.clock = clock;
-        this.applications = applications;
+        this.applicationWorkflow = applicationWorkflow;
     }
 
     /** Called before the statements are sent to the chain, because the projection of their block must find the organisation. */
     void before(Proposal proposal) {
         CanonicalJson content = proposal.content();
         if (proposal.kind() == Proposal.Kind.BRAND) {
-            organisations.admit(
+            organisationDirectory.admit(
                     new OrganisationId(content.text("organisation")),
-                    new Newcomer(
+                    new NewBrand(
                             content.text("name"),
                             content.text("domain"),
                             content.text("prefixes"),
                             content.text("provedBy"),
                             content.whole("provedAt")),
                     content.text("party"));
-            applications.handOverProducts(content);
-            accounts.makeBrandAdministrators(new OrganisationId(content.text("organisation")));
+            applicationWorkflow.handOverProducts(content);
+            accountService.makeBrandAdministrators(new OrganisationId(content.text("organisation")));
         } else if (proposal.kind() == Proposal.Kind.PARTNER) {
             OrganisationId brand = new OrganisationId(content.text("brand"));
             OrganisationId partner = new OrganisationId(content.text("partner"));
-            organisations.party(partner, brand, "partner", content.text("party"));
-            partners.add(brand, content.text("party"), content.text("name"), "", clock.millis());
+            organisationDirectory.party(partner, brand, "partner", content.text("party"));
+            partnerLookup.add(brand, content.text("party"), content.text("name"), "", clock.millis());
         }
     }
 
     /** Called afterwards: closes the application and invites the brand's first administrator. */
     Optional<String> after(Proposal proposal, SignedIn operator) {
-        applications.move(proposal, Application.State.ADMITTED, PartnerRequest.State.ADMITTED);
+        applicationWorkflow.move(proposal, BrandApplication.State.ADMITTED, PartnerRequest.State.ADMITTED);
         return invite(proposal, operator);
     }
 
     /** The proposal was declined or has expired; its application can be proposed again. */
     void undone(Proposal proposal) {
-        applications.move(proposal, Application.State.OPEN, PartnerRequest.State.OPEN);
+        applicationWorkflow.move(proposal, BrandApplication.State.OPEN, PartnerRequest.State.OPEN);
     }
 
     /** Creates a link for a brand's first administrator; empty when there is no sign-in name or it has an account already. */
     Optional<String> invite(Proposal proposal, SignedIn operator) {
         CanonicalJson content = proposal.content();
         String login = content.fields().containsKey("login") ? content.text("login") : "";
-        if (proposal.kind() != Proposal.Kind.BRAND || login.isEmpty() || !invitations.isFree(login)) {
+        if (proposal.kind() != Proposal.Kind.BRAND || login.isEmpty() || !invitationService.isFree(login)) {
             return Optional.empty();
         }
-        return Optional.of(invitations.invite(
+        return Optional.of(invitationService.invite(
                 new OrganisationId(content.text("organisation")),
                 firstAdministrator(login, content.text("contact")),
                 operator.accountId()));
@@ -96,6 +96,6 @@ class ProposalExecution {
 
     /** An organisation of this kind, if there is one with this id. */
     Optional<Organisation> known(OrganisationId id, Organisation.Kind kind) {
-        return organisations.find(id).filter(found -> found.kind() == kind);
+        return organisationDirectory.find(id).filter(found -> found.kind() == kind);
     }
 }

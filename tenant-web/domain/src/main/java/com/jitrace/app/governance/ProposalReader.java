@@ -20,8 +20,8 @@ class ProposalReader {
         this.proposalRepository = proposalRepository;
     }
 
-    Proposals.View view(Proposal found) {
-        return new Proposals.View(
+    ProposalService.View view(Proposal found) {
+        return new ProposalService.View(
                 found.id(),
                 found.kind(),
                 found.about(),

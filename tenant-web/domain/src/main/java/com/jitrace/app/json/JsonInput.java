@@ -1,7 +1,7 @@
 package com.jitrace.app.json;
 
-import com.jitrace.app.limit.ReadingMemory;
-import com.jitrace.app.limit.Slots;
+import com.jitrace.app.limit.ReadMemoryBudget;
+import com.jitrace.app.limit.WorkSlots;
 import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParsingException;
 import java.io.ByteArrayInputStream;
@@ -33,7 +33,7 @@ public final class JsonInput {
 
     private static final int AT_ONCE_MAX = 2;
     private static final long WAIT_MILLIS_MAX = 10_000;
-    private static final Slots SLOTS = new Slots("large JSON bodies", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+    private static final WorkSlots SLOTS = new WorkSlots("large JSON bodies", AT_ONCE_MAX, WAIT_MILLIS_MAX);
 
     /** Builds the tree, and takes from it what is kept. */
     @FunctionalInterface
@@ -49,16 +49,16 @@ public final class JsonInput {
         this.values = values;
     }
 
-    /** Checks the first value of a text in UTF-8, UTF-16 or UTF-32; throws {@link UnreadableJson}. */
+    /** Checks the first value of a text in UTF-8, UTF-16 or UTF-32; throws {@link UnreadableJsonException}. */
     public static JsonInput of(byte[] bytes) {
         TokenBytes tokenBytes = new TokenBytes(bytes);
         try (JsonParser parser = JsonFactory.parser(tokenBytes)) {
             return new JsonInput(bytes, countValues(parser, tokenBytes));
-        } catch (UnreadableJson beyondLimit) {
+        } catch (UnreadableJsonException beyondLimit) {
             throw beyondLimit;
         } catch (RuntimeException malformed) {
             // the parser throws exceptions of many kinds, and their messages quote the text
-            throw new UnreadableJson(
+            throw new UnreadableJsonException(
                     "This is not valid JSON" + lineOf(malformed) + ". Check its syntax and its encoding.");
         }
     }
@@ -95,10 +95,11 @@ public final class JsonInput {
                 case VALUE_STRING, VALUE_TRUE, VALUE_FALSE, VALUE_NULL -> values++;
             }
             if (depth > DEPTH_MAX) {
-                throw new UnreadableJson("JSON may be nested " + DEPTH_MAX + " levels deep. Send fewer levels.");
+                throw new UnreadableJsonException(
+                        "JSON may be nested " + DEPTH_MAX + " levels deep. Send fewer levels.");
             }
             if (values > VALUES_MAX) {
-                throw new UnreadableJson("JSON may have " + VALUES_MAX + " values. Send less at once.");
+                throw new UnreadableJsonException("JSON may have " + VALUES_MAX + " values. Send less at once.");
             }
         } while (depth > 0);
         return values;
@@ -107,16 +108,17 @@ public final class JsonInput {
     private static void checkNumber(String written) {
         if (written.length() > NUMBER_DIGITS_MAX
                 || Math.abs((long) new BigDecimal(written).scale()) > NUMBER_DIGITS_MAX) {
-            throw new UnreadableJson("A number in JSON may have " + NUMBER_DIGITS_MAX + " digits. Send a shorter one.");
+            throw new UnreadableJsonException(
+                    "A number in JSON may have " + NUMBER_DIGITS_MAX + " digits. Send a shorter one.");
         }
     }
 
-    /** Calls the binder when there is memory for the tree; throws {@link com.jitrace.app.limit.Busy}. Call it outside transactions. */
+    /** Calls the binder when there is memory for the tree; throws {@link com.jitrace.app.limit.NoFreeSlotException}. Call it outside transactions. */
     public <T, E extends Exception> T bind(Binder<T, E> binder) throws E {
         long heapBytes = (long) values * HEAP_BYTES_PER_VALUE + (long) bytes.length * HEAP_BYTES_PER_BYTE;
         // the memory first, so that a body which waits for it keeps no smaller one from a slot
-        try (Slots.Slot memory = ReadingMemory.reserve(heapBytes);
-                Slots.Slot slot = heapBytes <= SMALL_HEAP_BYTES_MAX ? () -> {} : SLOTS.take()) {
+        try (WorkSlots.Slot memory = ReadMemoryBudget.reserve(heapBytes);
+                WorkSlots.Slot slot = heapBytes <= SMALL_HEAP_BYTES_MAX ? () -> {} : SLOTS.take()) {
             return binder.bind(new ByteArrayInputStream(bytes));
         }
     }
@@ -136,7 +138,8 @@ public final class JsonInput {
         @Override
         public synchronized int read(byte[] into, int offset, int length) {
             if (pos - tokenStart > TEXT_BYTES_MAX) {
-                throw new UnreadableJson("A text in JSON may have " + TEXT_BYTES_MAX + " bytes. Send a shorter one.");
+                throw new UnreadableJsonException(
+                        "A text in JSON may have " + TEXT_BYTES_MAX + " bytes. Send a shorter one.");
             }
             return super.read(into, offset, length);
         }

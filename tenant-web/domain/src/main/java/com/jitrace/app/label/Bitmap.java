@@ -15,7 +15,8 @@ record Bitmap(int bytesPerRow, int rows, String hex) {
     /** Above the middle, so that thin strokes and coloured logos stay visible. */
     private static final int GREY_PRINTED_MAX = 165;
 
-    static Bitmap of(List<Figure> figures, Figure.Box area, Resolution resolution, Typesetter typesetter)
+    static Bitmap of(
+            List<LabelElement> figures, LabelElement.Box area, PrinterResolution resolution, Typesetter typesetter)
             throws IOException {
         int bytesPerRow = Math.ceilDiv(resolution.dots(area.width()), Byte.SIZE);
         BufferedImage image = new BufferedImage(
@@ -28,7 +29,7 @@ record Bitmap(int bytesPerRow, int rows, String hex) {
         ink.setRenderingHint(RenderingHints.KEY_INTERPOLATION, RenderingHints.VALUE_INTERPOLATION_BILINEAR);
         ink.scale(1 / resolution.millimetres(1), 1 / resolution.millimetres(1));
         ink.translate(-area.x(), -area.y());
-        for (Figure figure : figures) {
+        for (LabelElement figure : figures) {
             draw(ink, figure, typesetter);
         }
         ink.dispose();
@@ -42,18 +43,19 @@ record Bitmap(int bytesPerRow, int rows, String hex) {
                 bytesPerRow, image.getHeight(), HexFormat.of().withUpperCase().formatHex(dots));
     }
 
-    private static void draw(Graphics2D ink, Figure figure, Typesetter typesetter) throws IOException {
+    private static void draw(Graphics2D ink, LabelElement figure, Typesetter typesetter) throws IOException {
         switch (figure) {
-            case Figure.Text text ->
+            case LabelElement.Text text ->
                 ink.fill(AffineTransform.getTranslateInstance(text.x(), text.baseline())
                         .createTransformedShape(typesetter.outline(text)));
-            case Figure.Box box -> ink.fill(new Rectangle2D.Double(box.x(), box.y(), box.width(), box.height()));
-            case Figure.Image image -> {
+            case LabelElement.Box box -> ink.fill(new Rectangle2D.Double(box.x(), box.y(), box.width(), box.height()));
+            case LabelElement.Image image -> {
                 double scale = image.width() / image.logo().pixels().getWidth();
                 ink.drawImage(
                         image.logo().pixels(), new AffineTransform(scale, 0, 0, scale, image.x(), image.y()), null);
             }
-            case Figure.Symbol symbol -> throw new IllegalArgumentException("a symbol needs exact dots: " + symbol);
+            case LabelElement.Symbol symbol ->
+                throw new IllegalArgumentException("a symbol needs exact dots: " + symbol);
         }
     }
 

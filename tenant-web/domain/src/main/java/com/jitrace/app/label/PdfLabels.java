@@ -1,6 +1,6 @@
 package com.jitrace.app.label;
 
-import com.jitrace.app.pdf.Captions;
+import com.jitrace.app.pdf.PdfCaptions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Iterator;
@@ -22,20 +22,21 @@ public final class PdfLabels {
     private static final float POINTS_PER_MM = 72 / 25.4f;
 
     private final PDDocument document;
-    private final Captions captions;
+    private final PdfCaptions captions;
     private final PageGrid grid;
 
-    private PdfLabels(PDDocument document, Captions captions, PageGrid grid) {
+    private PdfLabels(PDDocument document, PdfCaptions captions, PageGrid grid) {
         this.document = document;
         this.captions = captions;
         this.grid = grid;
     }
 
     /** @param common printed on each label, and stored once */
-    public static void write(PageGrid grid, List<Figure> common, Iterator<List<Figure>> labels, OutputStream out)
+    public static void write(
+            PageGrid grid, List<LabelElement> common, Iterator<List<LabelElement>> labels, OutputStream out)
             throws IOException {
         try (PDDocument document = new PDDocument();
-                Captions captions = new Captions(document)) {
+                PdfCaptions captions = new PdfCaptions(document)) {
             forbidScaling(document);
             PdfLabels pdf = new PdfLabels(document, captions, grid);
             PDAppearanceStream background = pdf.background(common);
@@ -55,7 +56,7 @@ public final class PdfLabels {
     }
 
     /** Of PDFBox's forms, only an appearance gets its fonts embedded as subsets. */
-    private PDAppearanceStream background(List<Figure> common) throws IOException {
+    private PDAppearanceStream background(List<LabelElement> common) throws IOException {
         PDAppearanceStream form = new PDAppearanceStream(document);
         form.setResources(new PDResources());
         form.setBBox(new PDRectangle((float) grid.width(), (float) grid.height()));
@@ -65,7 +66,7 @@ public final class PdfLabels {
         return form;
     }
 
-    private void addPage(PDAppearanceStream background, Iterator<List<Figure>> labels) throws IOException {
+    private void addPage(PDAppearanceStream background, Iterator<List<LabelElement>> labels) throws IOException {
         PDPage page = new PDPage(new PDRectangle(points(grid.pageWidth()), points(grid.pageHeight())));
         document.addPage(page);
         try (PDPageContentStream ink = new PDPageContentStream(document, page)) {
@@ -85,25 +86,25 @@ public final class PdfLabels {
         }
     }
 
-    private void draw(PDPageContentStream ink, List<Figure> figures) throws IOException {
-        for (Figure figure : figures) {
+    private void draw(PDPageContentStream ink, List<LabelElement> figures) throws IOException {
+        for (LabelElement figure : figures) {
             switch (figure) {
-                case Figure.Text text -> {
+                case LabelElement.Text text -> {
                     ink.beginText();
                     ink.setTextMatrix(placed(text.x(), text.baseline(), 1, -1));
                     captions.show(ink, text.line(), (float) text.size());
                     ink.endText();
                 }
-                case Figure.Box box -> {
+                case LabelElement.Box box -> {
                     ink.addRect((float) box.x(), (float) box.y(), (float) box.width(), (float) box.height());
                     ink.fill();
                 }
-                case Figure.Image image ->
+                case LabelElement.Image image ->
                     ink.drawImage(
                             JPEGFactory.createFromByteArray(
                                     document, image.logo().jpeg()),
                             placed(image.x(), image.y() + image.height(), image.width(), -image.height()));
-                case Figure.Symbol symbol -> {
+                case LabelElement.Symbol symbol -> {
                     ink.saveGraphicsState();
                     ink.transform(placed(symbol.x(), symbol.y(), symbol.module(), symbol.module()));
                     for (Barcode.Bar bar : symbol.barcode().bars()) {

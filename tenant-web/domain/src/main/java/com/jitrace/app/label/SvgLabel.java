@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public final class SvgLabel {
     private SvgLabel() {}
 
-    public static String of(PageGrid grid, List<Figure> common, List<Figure> own, Typesetter typesetter) {
+    public static String of(PageGrid grid, List<LabelElement> common, List<LabelElement> own, Typesetter typesetter) {
         return """
     <svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink" viewBox="0 0 %1$s %2$s" width="%1$smm" height="%2$smm"
      font-family="Liberation Sans, Arial, Helvetica, sans-serif" text-rendering="geometricPrecision">
@@ -25,9 +25,9 @@ public final class SvgLabel {
                                 .collect(Collectors.joining("\n")));
     }
 
-    private static String element(Figure figure, Typesetter typesetter) {
+    private static String element(LabelElement figure, Typesetter typesetter) {
         return switch (figure) {
-            case Figure.Text text ->
+            case LabelElement.Text text ->
                 String.format(
                         Locale.ROOT,
                         "<text x=\"%.3f\" y=\"%.3f\" font-size=\"%.3f\" textLength=\"%.3f\" lengthAdjust=\"spacingAndGlyphs\">%s</text>",
@@ -36,12 +36,12 @@ public final class SvgLabel {
                         text.size(),
                         typesetter.width(text.line(), text.size()),
                         text.line().replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
-            case Figure.Box box -> "<rect " + area(box.x(), box.y(), box.width(), box.height()) + "/>";
-            case Figure.Image image ->
+            case LabelElement.Box box -> "<rect " + area(box.x(), box.y(), box.width(), box.height()) + "/>";
+            case LabelElement.Image image ->
                 "<image " + area(image.x(), image.y(), image.width(), image.height())
                         + " xlink:href=\"data:image/jpeg;base64,"
                         + Base64.getEncoder().encodeToString(image.logo().jpeg()) + "\"/>";
-            case Figure.Symbol symbol ->
+            case LabelElement.Symbol symbol ->
                 String.format(
                         Locale.ROOT,
                         "<path transform=\"translate(%.3f %.3f) scale(%.5f)\" d=\"%s\"/>",

@@ -1,6 +1,6 @@
 package com.jitrace.app.label;
 
-import com.jitrace.app.pdf.Captions;
+import com.jitrace.app.pdf.PdfCaptions;
 import java.awt.Shape;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,11 +10,11 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 /** Measures and breaks texts in the fonts of the PDFs, so that a label has the same lines in each format. Not thread-safe. */
 public final class Typesetter implements AutoCloseable {
     private final PDDocument document = new PDDocument();
-    private final Captions captions;
+    private final PdfCaptions captions;
 
     public Typesetter() {
         try {
-            captions = new Captions(document);
+            captions = new PdfCaptions(document);
         } catch (IOException e) {
             throw new UncheckedIOException("the fonts cannot be read", e);
         }
@@ -34,12 +34,12 @@ public final class Typesetter implements AutoCloseable {
     }
 
     /** The text, in smaller letters if it is too wide. */
-    public Figure.Text fit(Figure.Text text, double widthMax) {
-        return new Figure.Text(
+    public LabelElement.Text fit(LabelElement.Text text, double widthMax) {
+        return new LabelElement.Text(
                 text.x(), text.baseline(), Math.min(text.size(), widthMax / width(text.line(), 1)), text.line());
     }
 
-    Shape outline(Figure.Text text) throws IOException {
+    Shape outline(LabelElement.Text text) throws IOException {
         return captions.outline(text.line(), text.size());
     }
 

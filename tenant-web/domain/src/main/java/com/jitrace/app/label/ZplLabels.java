@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes labels in ZPL II, one line each. */
-public record ZplLabels(PageGrid grid, Resolution resolution, Typesetter typesetter) {
+public record ZplLabels(PageGrid grid, PrinterResolution resolution, Typesetter typesetter) {
     /** The largest magnification of {@code ^BQ}. */
     public static final int MODULE_DOTS_MAX = 10;
 
@@ -23,11 +23,12 @@ public record ZplLabels(PageGrid grid, Resolution resolution, Typesetter typeset
     private static final Pattern PLAIN_TEXT = Pattern.compile("[A-Za-z0-9 ().,:/]*");
 
     /** @param common printed on each label; the file's first line stores it in the printer's memory */
-    public void write(List<Figure> common, Iterator<List<Figure>> labels, OutputStream out) throws IOException {
+    public void write(List<LabelElement> common, Iterator<List<LabelElement>> labels, OutputStream out)
+            throws IOException {
         String start = START + "^PW" + resolution.dots(grid.width()) + "^LL" + resolution.dots(grid.height());
         if (!common.isEmpty()) {
             Bitmap background =
-                    Bitmap.of(common, new Figure.Box(0, 0, grid.width(), grid.height()), resolution, typesetter);
+                    Bitmap.of(common, new LabelElement.Box(0, 0, grid.width(), grid.height()), resolution, typesetter);
             // named after its content, so that a label never gets the picture of another run
             String name = "R:%08X.GRF".formatted(background.hex().hashCode());
             writeLine(
@@ -37,7 +38,7 @@ public record ZplLabels(PageGrid grid, Resolution resolution, Typesetter typeset
         }
         while (labels.hasNext()) {
             StringBuilder label = new StringBuilder(start);
-            for (Figure figure : labels.next()) {
+            for (LabelElement figure : labels.next()) {
                 label.append(field(figure));
             }
             writeLine(label + "^XZ", out);
@@ -48,28 +49,28 @@ public record ZplLabels(PageGrid grid, Resolution resolution, Typesetter typeset
         out.write((line + "\r\n").getBytes(StandardCharsets.US_ASCII));
     }
 
-    private String field(Figure figure) throws IOException {
+    private String field(LabelElement figure) throws IOException {
         return switch (figure) {
-            case Figure.Text text
+            case LabelElement.Text text
             when PLAIN_TEXT.matcher(text.line()).matches() ->
                 "^FT" + dots(text.x(), text.baseline()) + "^A0N," + dots(text.size(), text.size()) + "^FD" + text.line()
                         + "^FS";
-            case Figure.Text text ->
+            case LabelElement.Text text ->
                 graphic(
                         text,
-                        new Figure.Box(
+                        new LabelElement.Box(
                                 text.x(),
                                 text.baseline() - text.size(),
                                 typesetter.width(text.line(), text.size()) + 0.25,
                                 1.3 * text.size()));
-            case Figure.Image image ->
-                graphic(image, new Figure.Box(image.x(), image.y(), image.width(), image.height()));
-            case Figure.Box box -> box(box);
-            case Figure.Symbol symbol -> symbol(symbol);
+            case LabelElement.Image image ->
+                graphic(image, new LabelElement.Box(image.x(), image.y(), image.width(), image.height()));
+            case LabelElement.Box box -> box(box);
+            case LabelElement.Symbol symbol -> symbol(symbol);
         };
     }
 
-    private String symbol(Figure.Symbol symbol) {
+    private String symbol(LabelElement.Symbol symbol) {
         double module = symbol.module();
         return switch (symbol.barcode()) {
             case Barcode.Qr qr ->
@@ -83,7 +84,7 @@ public record ZplLabels(PageGrid grid, Resolution resolution, Typesetter typeset
             // bar by bar, because the printer's own choice of code sets could be wider than the label
             case Barcode.Gs1Linear linear ->
                 linear.bars().stream()
-                        .map(bar -> box(new Figure.Box(
+                        .map(bar -> box(new LabelElement.Box(
                                 resolution.nearest(symbol.x()) + bar.x() * module,
                                 symbol.y(),
                                 bar.width() * module,
@@ -92,12 +93,12 @@ public record ZplLabels(PageGrid grid, Resolution resolution, Typesetter typeset
         };
     }
 
-    private String box(Figure.Box box) {
+    private String box(LabelElement.Box box) {
         return "^FO" + dots(box.x(), box.y()) + "^GB" + dots(box.width(), box.height()) + ","
                 + resolution.dots(Math.min(box.width(), box.height())) + "^FS";
     }
 
-    private String graphic(Figure figure, Figure.Box area) throws IOException {
+    private String graphic(LabelElement figure, LabelElement.Box area) throws IOException {
         Bitmap bitmap = Bitmap.of(List.of(figure), area, resolution, typesetter);
         return "^FO" + dots(area.x(), area.y()) + "^GFA," + bitmap.bytes() + "," + bitmap.bytes() + ","
                 + bitmap.bytesPerRow() + "," + bitmap.hex() + "^FS";

@@ -47,13 +47,13 @@ class ExportQueries {
     boolean isApprovalPending() {
         return Sql.of(
                                 "SELECT COUNT(*) FROM approval_request WHERE kind = ? AND state = 'WAITING'",
-                                ExportingEverything.KIND)
+                                DataExportService.KIND)
                         .number(session)
                 > 0;
     }
 
     Optional<String> newestJob() {
-        return Sql.of("SELECT id FROM job WHERE kind = ? ORDER BY created_at DESC LIMIT 1", ExportingEverything.KIND)
+        return Sql.of("SELECT id FROM job WHERE kind = ? ORDER BY created_at DESC LIMIT 1", DataExportService.KIND)
                 .texts(session)
                 .stream()
                 .findFirst();

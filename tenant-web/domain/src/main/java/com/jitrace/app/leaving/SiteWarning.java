@@ -1,7 +1,7 @@
 package com.jitrace.app.leaving;
 
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -17,20 +17,20 @@ final class SiteWarning {
 
     /** Empty if nothing speaks against the item. */
     static Optional<JsonObject> of(Verdict verdict) {
-        Wording english = new Wording(verdict, Texts.in(Language.ENGLISH));
-        if (english.assessment() == Wording.Assessment.CLEAR) {
+        VerdictWording english = new VerdictWording(verdict, Texts.in(Language.ENGLISH));
+        if (english.assessment() == VerdictWording.Assessment.CLEAR) {
             return Optional.empty();
         }
         boolean onlyNotesWarn = english.warns() && !english.colour().equals("red");
         JsonObjectBuilder warning = JsonFactory.object().add("colour", onlyNotesWarn ? "amber" : english.colour());
         for (Language language : Language.CONSOLE) {
-            warning.add(language.tag(), words(new Wording(verdict, Texts.in(language))));
+            warning.add(language.tag(), words(new VerdictWording(verdict, Texts.in(language))));
         }
         return Optional.of(warning.build());
     }
 
     /** The site is read long after a sale, so it greets no buyer. */
-    private static JsonObjectBuilder words(Wording wording) {
+    private static JsonObjectBuilder words(VerdictWording wording) {
         Verdict verdict = wording.verdict();
         Stream<String> parts = verdict.inside().stream()
                 .filter(part -> !wording.warning(part).isEmpty())

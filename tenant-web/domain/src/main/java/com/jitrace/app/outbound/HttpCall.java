@@ -1,6 +1,6 @@
 package com.jitrace.app.outbound;
 
-import com.jitrace.app.outbound.OutboundFailure.Reason;
+import com.jitrace.app.outbound.OutboundException.Reason;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
@@ -42,7 +42,7 @@ record HttpCall(OutboundGuard.NameLookup names, ProxySelector proxies, SSLContex
     /** Leaves time for the host's next address. */
     private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(7);
 
-    OutboundAnswer send(OutboundRequest request) throws OutboundFailure {
+    OutboundAnswer send(OutboundRequest request) throws OutboundException {
         CloseableHttpClient client = client(Timeout.of(request.timeout()));
         try {
             return send(client, request);
@@ -52,7 +52,7 @@ record HttpCall(OutboundGuard.NameLookup names, ProxySelector proxies, SSLContex
     }
 
     /** The connection stays open if the answer was read to its end. */
-    static OutboundAnswer send(CloseableHttpClient client, OutboundRequest request) throws OutboundFailure {
+    static OutboundAnswer send(CloseableHttpClient client, OutboundRequest request) throws OutboundException {
         HttpUriRequestBase call = new HttpUriRequestBase(
                 request.method(), URI.create(request.address().toASCIIString()));
         request.headers().forEach(call::setHeader);
@@ -69,7 +69,7 @@ record HttpCall(OutboundGuard.NameLookup names, ProxySelector proxies, SSLContex
             call.cancel();
             return answer;
         } catch (IOException | IllegalStateException e) {
-            throw new OutboundFailure(late.isDone() ? Reason.TIMEOUT : reason(e), e);
+            throw new OutboundException(late.isDone() ? Reason.TIMEOUT : reason(e), e);
         } finally {
             late.complete(false);
         }

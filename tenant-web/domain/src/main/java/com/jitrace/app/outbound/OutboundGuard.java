@@ -1,6 +1,6 @@
 package com.jitrace.app.outbound;
 
-import com.jitrace.app.outbound.OutboundFailure.Reason;
+import com.jitrace.app.outbound.OutboundException.Reason;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
@@ -49,27 +49,27 @@ public final class OutboundGuard {
             return Optional.empty();
         } catch (URISyntaxException e) {
             return Optional.of(Reason.MALFORMED);
-        } catch (OutboundFailure e) {
+        } catch (OutboundException e) {
             return Optional.of(e.reason());
         }
     }
 
     /** The address to connect to with another encrypted protocol, such as SFTP. The caller must not resolve the name again. */
-    public InetSocketAddress checkedAddress(String host, int port) throws OutboundFailure {
+    public InetSocketAddress checkedAddress(String host, int port) throws OutboundException {
         return new InetSocketAddress(checked(host, port, true).getFirst(), port);
     }
 
     /** The whole answer; one above the request's limit is a failure. */
-    public OutboundAnswer send(OutboundRequest request) throws OutboundFailure {
+    public OutboundAnswer send(OutboundRequest request) throws OutboundException {
         OutboundAnswer answer = sendForExcerpt(request.limited(request.timeout(), request.answerBytesMax() + 1));
         if (answer.body().length > request.answerBytesMax()) {
-            throw new OutboundFailure(Reason.TOO_LARGE);
+            throw new OutboundException(Reason.TOO_LARGE);
         }
         return answer;
     }
 
     /** The answer, cut off at the request's limit. */
-    public OutboundAnswer sendForExcerpt(OutboundRequest request) throws OutboundFailure {
+    public OutboundAnswer sendForExcerpt(OutboundRequest request) throws OutboundException {
         return callTo(request.address()).send(request);
     }
 
@@ -83,7 +83,7 @@ public final class OutboundGuard {
         return new OutboundGuard(new OutboundPolicy(Set.of(), policy.loopback()), names, tls);
     }
 
-    HttpCall callTo(URI address) throws OutboundFailure {
+    HttpCall callTo(URI address) throws OutboundException {
         // a proxy resolves the name again, so only servers that need no check may be reached through the JVM's
         if (OutboundPolicy.isWellFormed(address) && policy.lists(address.getHost(), OutboundPolicy.port(address))) {
             return new HttpCall(names, ProxySelector.getDefault(), tls.get());
@@ -92,26 +92,26 @@ public final class OutboundGuard {
         return new HttpCall(host -> addresses, ProxySelector.of(null), tls.get());
     }
 
-    private List<InetAddress> checked(URI address) throws OutboundFailure {
+    private List<InetAddress> checked(URI address) throws OutboundException {
         if (!OutboundPolicy.isWellFormed(address)) {
-            throw new OutboundFailure(Reason.MALFORMED);
+            throw new OutboundException(Reason.MALFORMED);
         }
         return checked(address.getHost(), OutboundPolicy.port(address), OutboundPolicy.isEncrypted(address));
     }
 
-    private List<InetAddress> checked(String host, int port, boolean encrypted) throws OutboundFailure {
+    private List<InetAddress> checked(String host, int port, boolean encrypted) throws OutboundException {
         if (host.isBlank() || port < 1 || port > OutboundPolicy.PORT_MAX) {
-            throw new OutboundFailure(Reason.MALFORMED);
+            throw new OutboundException(Reason.MALFORMED);
         }
         try {
             List<InetAddress> addresses = names.addresses(host);
             Optional<Reason> refusal = policy.refusal(host, port, encrypted, addresses);
             if (refusal.isPresent()) {
-                throw new OutboundFailure(refusal.get());
+                throw new OutboundException(refusal.get());
             }
             return addresses;
         } catch (UnknownHostException e) {
-            throw new OutboundFailure(Reason.UNKNOWN_HOST, e);
+            throw new OutboundException(Reason.UNKNOWN_HOST, e);
         }
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.outbound;
 
-import com.jitrace.app.outbound.OutboundFailure.Reason;
+import com.jitrace.app.outbound.OutboundException.Reason;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;

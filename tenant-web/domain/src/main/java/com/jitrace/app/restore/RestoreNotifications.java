@@ -1,11 +1,11 @@
 package com.jitrace.app.restore;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
-import com.jitrace.app.text.Minute;
+import com.jitrace.app.text.MinuteFormat;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
@@ -13,13 +13,13 @@ import jakarta.enterprise.inject.Produces;
 @ApplicationScoped
 class RestoreNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying) {
-        return new Notifier("restore-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("restore-notifications", notificationCreator)
                 .on(InstallationRestored.TYPE, InstallationRestored.class, RestoreNotifications::message);
     }
 
     private static Notifier.Message message(InstallationRestored restored) {
-        return Addressees.roles(Role.values())
-                .get("security.restored", Minute.of(restored.backupAt()), "/console/restore.xhtml");
+        return NotificationRecipients.roles(Role.values())
+                .get("security.restored", MinuteFormat.of(restored.backupAt()), "/console/restore.xhtml");
     }
 }

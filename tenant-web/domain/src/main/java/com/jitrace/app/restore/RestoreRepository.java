@@ -77,12 +77,12 @@ class RestoreRepository {
                 .texts(session);
     }
 
-    List<ReadingRestores.Restore> currentRestores() {
+    List<RestoreNoticeService.Restore> currentRestores() {
         return Sql.of(
                         "SELECT restored_at, backup_at, compared, reviewed_at, adopted FROM restore_review WHERE reviewed_at = 0 OR restored_at = (SELECT MAX(restored_at) FROM restore_review) ORDER BY restored_at DESC")
                 .list(
                         session,
-                        row -> new ReadingRestores.Restore(
+                        row -> new RestoreNoticeService.Restore(
                                 row.getLong("restored_at"),
                                 row.getLong("backup_at"),
                                 row.getBoolean("compared"),

@@ -71,11 +71,11 @@ final class BinaryWorkbook {
         return FileMagic.valueOf(bytes) == FileMagic.OLE2;
     }
 
-    static Grid read(byte[] bytes, TableKind kind) throws UnreadableTable {
+    static SheetGrid read(byte[] bytes, TableKind kind) throws UnreadableTableException {
         try (POIFSFileSystem file = new POIFSFileSystem(new ByteArrayInputStream(bytes))) {
             // a text document, or a newer workbook with a password
             if (!file.getRoot().hasEntryCaseInsensitive("Workbook")) {
-                throw new UnreadableTable("table.other-format");
+                throw new UnreadableTableException("table.other-format");
             }
             requireLimits(file.createDocumentInputStream("Workbook"));
             BinaryWorkbook workbook = new BinaryWorkbook(kind);
@@ -83,20 +83,20 @@ final class BinaryWorkbook {
             return workbook.best(records(file));
         } catch (IOException | RuntimeException e) {
             // the library reports a damaged file by unchecked exceptions of many kinds
-            throw new UnreadableTable("table.workbook", Spreadsheet.TABLE_BYTES_MAX >> 20);
+            throw new UnreadableTableException("table.workbook", Spreadsheet.TABLE_BYTES_MAX >> 20);
         }
     }
 
     /** Reads only the heads of the records, before the library holds any. Those of an encrypted workbook say nothing about its size. */
-    private static void requireLimits(DocumentInputStream in) throws IOException, UnreadableTable {
+    private static void requireLimits(DocumentInputStream in) throws IOException, UnreadableTableException {
         int sheets = 0;
         while (in.available() >= RECORD_HEAD_BYTES) {
             int type = in.readUShort();
             ByteBuffer body = ByteBuffer.wrap(in.readNBytes(in.readUShort())).order(ByteOrder.LITTLE_ENDIAN);
             if (type == FilePassRecord.sid) {
-                throw new UnreadableTable("table.other-format");
+                throw new UnreadableTableException("table.other-format");
             } else if (type == SSTRecord.sid && body.getInt(Integer.BYTES) > SHARED_TEXTS_MAX) {
-                throw new UnreadableTable("table.binary-too-large", SHARED_TEXTS_MAX);
+                throw new UnreadableTableException("table.binary-too-large", SHARED_TEXTS_MAX);
             } else if (type == BoundSheetRecord.sid && ++sheets > ALL_SHEETS_MAX) {
                 throw new IOException("more than " + ALL_SHEETS_MAX + " sheets");
             }
@@ -171,7 +171,7 @@ final class BinaryWorkbook {
         return layout;
     }
 
-    private Grid best(RecordFactoryInputStream records) throws IOException, UnreadableTable {
+    private SheetGrid best(RecordFactoryInputStream records) throws IOException, UnreadableTableException {
         begin(records);
         for (Record record = next(records); record != null; record = next(records)) {
             if (record instanceof SSTRecord texts) {
@@ -211,7 +211,7 @@ final class BinaryWorkbook {
         }
 
         @Override
-        public void read() throws IOException, UnreadableTable {
+        public void read() throws IOException, UnreadableTableException {
             for (Record record = next(records); record != null; record = next(records)) {
                 if (record instanceof StringRecord result) { // of the formula before it
                     sheets.put(line, column, result.getString());
@@ -225,7 +225,7 @@ final class BinaryWorkbook {
             moveTo(line + 1);
         }
 
-        private void moveTo(int nextLine) throws IOException, UnreadableTable {
+        private void moveTo(int nextLine) throws IOException, UnreadableTableException {
             if (nextLine < line) {
                 throw new IOException("the rows are out of order");
             } else if (nextLine > line && line > 0) {

@@ -6,7 +6,7 @@ import static javax.xml.stream.XMLStreamConstants.ENTITY_REFERENCE;
 import static javax.xml.stream.XMLStreamConstants.PROCESSING_INSTRUCTION;
 import static javax.xml.stream.XMLStreamConstants.START_ELEMENT;
 
-import com.jitrace.app.limit.XmlNames;
+import com.jitrace.app.limit.XmlNameCounter;
 import java.io.BufferedWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -77,7 +77,7 @@ public final class BoundedWorkbook {
             Map.entry("is", Set.of("t", "r")));
 
     private final UnpackedBytes unpacked = new UnpackedBytes(UNPACKED_BYTES_MAX);
-    private final XmlNames names = new XmlNames();
+    private final XmlNameCounter names = new XmlNameCounter();
     private final SheetLayouts layouts;
     private final SharedTexts shared;
     private final int sharedMax;
@@ -111,7 +111,7 @@ public final class BoundedWorkbook {
      * @param shared takes the texts that cells share
      */
     static ReadableWorkbook open(byte[] file, int sharedMax, SheetLayouts layouts, SharedTexts shared)
-            throws IOException, XMLStreamException, UnreadableTable {
+            throws IOException, XMLStreamException, UnreadableTableException {
         ZipDirectory.requireSmall(file);
         ByteArrayOutputStream copy = new ByteArrayOutputStream();
         BoundedWorkbook found = new BoundedWorkbook(sharedMax, layouts, shared);
@@ -129,7 +129,7 @@ public final class BoundedWorkbook {
             }
         }
         if (!found.hasSheet) {
-            throw new UnreadableTable("table.other-format");
+            throw new UnreadableTableException("table.other-format");
         }
         within(found.highestShared, shared.size() - 1L, "number of a shared text");
         return new ReadableWorkbook(

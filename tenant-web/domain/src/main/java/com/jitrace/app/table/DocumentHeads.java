@@ -11,20 +11,21 @@ import java.util.stream.IntStream;
 /** An ERP's list of documents can have the number, day, customer and status of each document only in its first row. */
 final class DocumentHeads {
     /** A file in JiTrace's own words can leave out the despatch of some rows. */
-    private static final Predicate<String> NUMBER = Header.DOCUMENT_NUMBER
-            .or(Header.DESPATCH)
+    private static final Predicate<String> NUMBER = ColumnHeader.DOCUMENT_NUMBER
+            .or(ColumnHeader.DESPATCH)
             .and(FileField.spelled("despatch").negate());
 
     /** The rows of one document can be about different goods. */
-    private static final Predicate<String> OF_GOODS = Header.LOT
-            .or(Header.HEAT)
-            .or(Header.MADE)
-            .or(Header.EXPIRES)
-            .or(Header.BEST_BEFORE)
-            .or(Header.GTIN)
-            .or(Header.SKU)
-            .or(Header.ARTICLE_NUMBER)
-            .or(header -> Header.kindOf(header) == ValueKind.CODE || Header.kindOf(header) == ValueKind.AMOUNT);
+    private static final Predicate<String> OF_GOODS = ColumnHeader.LOT
+            .or(ColumnHeader.HEAT)
+            .or(ColumnHeader.MADE)
+            .or(ColumnHeader.EXPIRES)
+            .or(ColumnHeader.BEST_BEFORE)
+            .or(ColumnHeader.GTIN)
+            .or(ColumnHeader.SKU)
+            .or(ColumnHeader.ARTICLE_NUMBER)
+            .or(header ->
+                    ColumnHeader.kindOf(header) == ValueKind.CODE || ColumnHeader.kindOf(header) == ValueKind.AMOUNT);
 
     private DocumentHeads() {}
 
@@ -79,7 +80,7 @@ final class DocumentHeads {
                     cells.set(column, Table.cell(head, column));
                 }
             }
-            rows.add(Grid.compact(cells, rows));
+            rows.add(SheetGrid.compact(cells, rows));
         }
         return rows;
     }

@@ -1,8 +1,8 @@
 package com.jitrace.app.table;
 
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import java.util.function.Function;
 
 /**
@@ -36,7 +36,7 @@ public record FieldFault(int line, String field, Sentence why, String code, Stri
 
     /** For a fault that a pack or a rule puts into words itself. */
     public static FieldFault worded(String field, String code, Function<Texts, String> words) {
-        return new FieldFault(0, field, Sentence.ofPack(Translated.by(language -> words.apply(Texts.in(language)))))
+        return new FieldFault(0, field, Sentence.ofPack(BilingualText.by(language -> words.apply(Texts.in(language)))))
                 .withCode(code);
     }
 

@@ -92,7 +92,7 @@ public final class FieldFile {
     }
 
     private Optional<Integer> find(FileField field) {
-        Predicate<String> ranksLast = Header::ranksLast;
+        Predicate<String> ranksLast = ColumnHeader::ranksLast;
         return findFilled(field, ranksLast.negate(), true)
                 .or(() -> findFilled(field, ranksLast, field.isRequired()))
                 .or(() -> findUntypical(field));
@@ -150,7 +150,8 @@ public final class FieldFile {
 
     /** A pack's or a part's own column of serials or lots is known only by its header. */
     public ValueKind kindOf(FileField field) {
-        return field.kind() == ValueKind.TEXT && Header.SERIAL.or(Header.LOT).test(header(field.id()))
+        return field.kind() == ValueKind.TEXT
+                        && ColumnHeader.SERIAL.or(ColumnHeader.LOT).test(header(field.id()))
                 ? ValueKind.REFERENCE
                 : field.kind();
     }

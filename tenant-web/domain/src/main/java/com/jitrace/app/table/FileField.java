@@ -1,7 +1,7 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Spelling;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public record FileField(
         String id,
-        Translated label,
+        BilingualText label,
         ValueKind kind,
         List<Predicate<String>> headers,
         Set<String> titles,
@@ -28,35 +28,35 @@ public record FileField(
         Predicate<String> brokenCell) {
 
     /** Its label is the text {@code table.field.<id>}. */
-    public static FileField of(String id, Header... headers) {
-        return of(id, Translated.of("table.field." + id), List.of(headers)).exportedAs("table.field." + id);
+    public static FileField of(String id, ColumnHeader... headers) {
+        return of(id, BilingualText.of("table.field." + id), List.of(headers)).exportedAs("table.field." + id);
     }
 
-    /** It has the kind of its first {@link Header}. */
-    public static FileField of(String id, Translated label, List<Predicate<String>> headers) {
+    /** It has the kind of its first {@link ColumnHeader}. */
+    public static FileField of(String id, BilingualText label, List<Predicate<String>> headers) {
         ValueKind kind = headers.stream()
-                .flatMap(one -> one instanceof Header header ? Stream.of(header.kind()) : Stream.empty())
+                .flatMap(one -> one instanceof ColumnHeader header ? Stream.of(header.kind()) : Stream.empty())
                 .findFirst()
                 .orElse(ValueKind.TEXT);
         return new FileField(id, label, kind, headers, Set.of(), false, Optional.empty(), Table::isError);
     }
 
     public static Predicate<String> spelled(String name) {
-        String folded = Spelling.fold(name);
-        return header -> !folded.isEmpty() && Spelling.fold(header).equals(folded);
+        String folded = SpellingNormaliser.fold(name);
+        return header -> !folded.isEmpty() && SpellingNormaliser.fold(header).equals(folded);
     }
 
     /** The header that the console's exports write for the text with this key, in any language. */
     public static Predicate<String> titled(String key) {
-        Translated title = Translated.of(key);
+        BilingualText title = BilingualText.of(key);
         return spelled(title.english()).or(spelled(title.chinese()));
     }
 
     /** @param key of the title that its column has in a list of the console */
     public FileField exportedAs(String key) {
-        Translated title = Translated.of(key);
+        BilingualText title = BilingualText.of(key);
         Set<String> all = new HashSet<>(titles);
-        all.addAll(List.of(Spelling.fold(title.english()), Spelling.fold(title.chinese())));
+        all.addAll(List.of(SpellingNormaliser.fold(title.english()), SpellingNormaliser.fold(title.chinese())));
         return new FileField(id, label, kind, headers, Set.copyOf(all), isRequired, typicalCell, brokenCell);
     }
 
@@ -93,6 +93,6 @@ public record FileField(
     }
 
     boolean isTitled(String header) {
-        return !titles.isEmpty() && titles.contains(Spelling.fold(header));
+        return !titles.isEmpty() && titles.contains(SpellingNormaliser.fold(header));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,11 +35,13 @@ public final class IdentifierCells {
             if (cell.isEmpty()) {
                 return cell;
             }
-            String bare = Grid.inDigits(withoutGuard(asWritten.apply(cell)), 1);
+            String bare = SheetGrid.inDigits(withoutGuard(asWritten.apply(cell)), 1);
             if (kind == ValueKind.NEW_IDENTIFIER) {
-                return Spelling.plain(bare);
+                return SpellingNormaliser.plain(bare);
             }
-            return isPlaceholder(bare) ? "" : FULL_WIDTH.matcher(bare).matches() ? Spelling.plain(bare) : bare;
+            return isPlaceholder(bare)
+                    ? ""
+                    : FULL_WIDTH.matcher(bare).matches() ? SpellingNormaliser.plain(bare) : bare;
         };
     }
 

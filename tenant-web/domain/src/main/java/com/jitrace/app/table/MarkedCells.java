@@ -1,6 +1,6 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.WrittenDay;
 import com.jitrace.app.text.WrittenNumber;
 import com.jitrace.app.text.WrittenYesNo;
@@ -48,7 +48,7 @@ public final class MarkedCells implements Predicate<String> {
     public MarkedCells(Table table, int column, Set<RowMark> marks, LocalDate today) {
         this.marks = marks;
         String header = table.header().get(column);
-        ValueKind kind = Header.kindOf(header);
+        ValueKind kind = ColumnHeader.kindOf(header);
         if (kind == ValueKind.TEXT || kind == ValueKind.STATUS) {
             tests.add(this::hasWord);
         }
@@ -56,10 +56,10 @@ public final class MarkedCells implements Predicate<String> {
             Function<String, RowStatus> statuses = RowStatus.below(header);
             tests.add(cell -> statuses.apply(cell) != RowStatus.GOOD);
         }
-        addFlags(Spelling.fold(header), today);
+        addFlags(SpellingNormaliser.fold(header), today);
         if (marks.contains(RowMark.OVERDUE)
-                && (Header.EXPIRES.test(header)
-                        || LAST_DAY.matcher(Spelling.fold(header)).matches())) {
+                && (ColumnHeader.EXPIRES.test(header)
+                        || LAST_DAY.matcher(SpellingNormaliser.fold(header)).matches())) {
             tests.add(cell -> isBefore(START_OF_SPAN.matcher(cell).replaceFirst(""), today));
         }
         if (kind == ValueKind.AMOUNT) {
@@ -71,8 +71,8 @@ public final class MarkedCells implements Predicate<String> {
 
     private static boolean isOtherAmount(String header) {
         String bare = UNIT.matcher(header).replaceFirst("");
-        return Header.kindOf(bare) == ValueKind.AMOUNT
-                || OTHER_QUANTITY.matcher(Spelling.fold(bare)).matches();
+        return ColumnHeader.kindOf(bare) == ValueKind.AMOUNT
+                || OTHER_QUANTITY.matcher(SpellingNormaliser.fold(bare)).matches();
     }
 
     private void addFlags(String header, LocalDate today) {
@@ -91,8 +91,9 @@ public final class MarkedCells implements Predicate<String> {
     }
 
     private void addAmounts(Table table, int column) {
-        boolean isQuantity =
-                Header.QUANTITY.or(Header.MOVED_QUANTITY).test(table.header().get(column));
+        boolean isQuantity = ColumnHeader.QUANTITY
+                .or(ColumnHeader.MOVED_QUANTITY)
+                .test(table.header().get(column));
         if (marks.contains(RowMark.NEGATIVE)) {
             tests.add(cell -> WrittenNumber.isNegative(cell)
                     || (isQuantity && WrittenNumber.count(cell).equals(Optional.of(0))));
@@ -149,7 +150,7 @@ public final class MarkedCells implements Predicate<String> {
         if (clause.chars().anyMatch(Character::isDigit)) {
             return false; // spares folding the numbers and identifiers of a large file
         }
-        String word = Spelling.fold(clause);
+        String word = SpellingNormaliser.fold(clause);
         return marks.stream().anyMatch(mark -> mark.isWord(word));
     }
 

@@ -1,6 +1,6 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 public record NamedChoices(List<String> matched, List<String> ignored, List<String> accepted, List<String> skipped) {
     public static final NamedChoices NONE = new NamedChoices(List.of(), List.of(), List.of(), List.of());
 
-    public ColumnChoices in(Table table, List<FileField> fields) throws UnreadableTable {
+    public ColumnChoices in(Table table, List<FileField> fields) throws UnreadableTableException {
         Map<String, Integer> columns = new HashMap<>();
         for (String match : matched) {
             String[] parts = match.split(":", 2);
@@ -25,7 +25,7 @@ public record NamedChoices(List<String> matched, List<String> ignored, List<Stri
             if (named.size() != 1
                     || columns.containsValue(named.getFirst())
                     || fields.stream().noneMatch(field -> field.id().equals(parts[0]))) {
-                throw new UnreadableTable(
+                throw new UnreadableTableException(
                         "table.match-bad",
                         match,
                         fields.stream().map(FileField::id).collect(Collectors.joining(", ")));
@@ -41,9 +41,9 @@ public record NamedChoices(List<String> matched, List<String> ignored, List<Stri
     }
 
     private static List<Integer> columns(Table table, List<String> headers) {
-        Set<String> folded = headers.stream().map(Spelling::fold).collect(Collectors.toSet());
+        Set<String> folded = headers.stream().map(SpellingNormaliser::fold).collect(Collectors.toSet());
         return IntStream.range(0, table.header().size())
-                .filter(column -> folded.contains(Spelling.fold(table.name(column))))
+                .filter(column -> folded.contains(SpellingNormaliser.fold(table.name(column))))
                 .boxed()
                 .toList();
     }

@@ -50,12 +50,12 @@ final class RowCharacters extends FilterReader {
     }
 
     /** Why the parser has stopped in this line. A row goes on after a line break only inside quotation marks. */
-    UnreadableTable fault(int line, TableKind kind) {
+    UnreadableTableException fault(int line, TableKind kind) {
         if (characters <= ROW_CHARACTERS_MAX || lineBreaks > 0) {
-            return new UnreadableTable("table.quote", line);
+            return new UnreadableTableException("table.quote", line);
         }
         return separators > COLUMNS_MAX
-                ? new UnreadableTable("table.too-many-columns", line, kind.columnsMax())
-                : new UnreadableTable("table.long-row", line, ROW_CHARACTERS_MAX);
+                ? new UnreadableTableException("table.too-many-columns", line, kind.columnsMax())
+                : new UnreadableTableException("table.long-row", line, ROW_CHARACTERS_MAX);
     }
 }

@@ -1,10 +1,10 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** A way in which a cell says that its row does not count. The words are {@linkplain Spelling#fold folded}, in five languages. */
+/** A way in which a cell says that its row does not count. The words are {@linkplain SpellingNormaliser#fold folded}, in five languages. */
 public enum RowMark {
     VOIDED(
             "void(ed)?|deleted|reversed|(已|本单|此单|单据)?(作废|删除|红冲|冲销|冲红)|geloscht|ungultig|supprimee?|eliminad[oa]",
@@ -70,7 +70,7 @@ public enum RowMark {
 
     /** Whether the whole text is a word for it, or a short remark that says it. */
     public boolean isCalled(String text) {
-        return isSaidIn(text) || isWord(Spelling.fold(text));
+        return isSaidIn(text) || isWord(SpellingNormaliser.fold(text));
     }
 
     boolean isSaidIn(String remark) {

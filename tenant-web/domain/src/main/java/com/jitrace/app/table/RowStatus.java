@@ -1,6 +1,6 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.WrittenYesNo;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -29,7 +29,7 @@ public enum RowStatus {
     }
 
     public static RowStatus of(String cell) {
-        String word = Spelling.fold(cell);
+        String word = SpellingNormaliser.fold(cell);
         if (GOOD.words.matcher(word).matches()) {
             return GOOD;
         }
@@ -38,7 +38,7 @@ public enum RowStatus {
 
     /** The reader for a column, which may also be a flag such as "Rejected". */
     public static Function<String, RowStatus> below(String header) {
-        return Header.REJECTED.test(header) ? RowStatus::ofFlag : RowStatus::of;
+        return ColumnHeader.REJECTED.test(header) ? RowStatus::ofFlag : RowStatus::of;
     }
 
     /** For a flag, where "yes" is bad. */

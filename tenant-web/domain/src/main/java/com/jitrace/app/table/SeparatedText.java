@@ -23,8 +23,8 @@ final class SeparatedText {
 
     private SeparatedText() {}
 
-    static Grid read(byte[] bytes, TableKind kind) throws UnreadableTable {
-        Grid grid = new Grid(kind, false);
+    static SheetGrid read(byte[] bytes, TableKind kind) throws UnreadableTableException {
+        SheetGrid grid = new SheetGrid(kind, false);
         Charset charset = TextEncoding.charsetOf(bytes, grid::note);
         try {
             String sample = sample(text(bytes, charset));
@@ -75,18 +75,18 @@ final class SeparatedText {
     }
 
     private static int likeness(String sample, char separator, TableKind kind) {
-        Grid grid = new Grid(
+        SheetGrid grid = new SheetGrid(
                 new TableKind(kind.bytesMax(), kind.rowsMax(), SAMPLE_CHARACTERS_MAX, kind.isColumn(), kind.isKey()),
                 false);
         try {
-            fill(grid, new StringReader(sample), separator, Grid.HEAD_ROWS_MAX);
+            fill(grid, new StringReader(sample), separator, SheetGrid.HEAD_ROWS_MAX);
             return grid.likeness();
-        } catch (UnreadableTable further) {
+        } catch (UnreadableTableException further) {
             return grid.likeness(); // of the rows before the fault, which the whole reading reports
         }
     }
 
-    private static void fill(Grid grid, Reader text, char separator, int rowsMax) throws UnreadableTable {
+    private static void fill(SheetGrid grid, Reader text, char separator, int rowsMax) throws UnreadableTableException {
         CSVFormat format = CSVFormat.RFC4180
                 .builder()
                 .setDelimiter(separator)

@@ -45,7 +45,7 @@ public final class Spreadsheet {
     }
 
     /** The first of the sheets that look most like a table of this kind. */
-    static Grid read(byte[] bytes, TableKind kind) throws UnreadableTable {
+    static SheetGrid read(byte[] bytes, TableKind kind) throws UnreadableTableException {
         SheetLayouts layouts = new SheetLayouts();
         SharedTexts shared = new SharedTexts();
         try (ReadableWorkbook workbook = BoundedWorkbook.open(
@@ -53,11 +53,11 @@ public final class Spreadsheet {
             return new Spreadsheet(workbook, layouts, shared, kind).best();
         } catch (IOException | XMLStreamException | RuntimeException e) {
             // the library reports a damaged file by unchecked exceptions of many kinds
-            throw new UnreadableTable("table.workbook", TABLE_BYTES_MAX >> 20);
+            throw new UnreadableTableException("table.workbook", TABLE_BYTES_MAX >> 20);
         }
     }
 
-    private Grid best() throws IOException, UnreadableTable {
+    private SheetGrid best() throws IOException, UnreadableTableException {
         List<Sheet> visible = workbook.getSheets()
                 .filter(sheet -> sheet.getVisibility() == SheetVisibility.VISIBLE)
                 .limit(WorkbookSheets.SHEETS_MAX)
@@ -73,7 +73,7 @@ public final class Spreadsheet {
         return sheets.best();
     }
 
-    private void fill(Iterator<Row> rows) throws IOException, UnreadableTable {
+    private void fill(Iterator<Row> rows) throws IOException, UnreadableTableException {
         int line = 0;
         while (rows.hasNext()) {
             Row row = rows.next();

@@ -149,7 +149,7 @@ public record Table(List<String> header, List<List<String>> rows, List<Integer> 
                     notes.add(new Sentence(cells.get(1), cells.subList(2, cells.size())));
                 } else if (!text.startsWith("\n", (int) line.getCharacterPosition())
                         && !text.startsWith("\r", (int) line.getCharacterPosition())) {
-                    rows.add(Grid.compact(cells, rows));
+                    rows.add(SheetGrid.compact(cells, rows));
                     lines.add((int) line.getRecordNumber());
                 }
             }

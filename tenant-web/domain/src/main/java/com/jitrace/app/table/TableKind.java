@@ -30,21 +30,21 @@ public record TableKind(
     }
 
     /** Reads CSV, tab-separated text or a workbook (XLSX or XLS), whatever the file is called. Large files need one of the {@link TableSlots}. */
-    public Table read(byte[] bytes) throws UnreadableTable {
+    public Table read(byte[] bytes) throws UnreadableTableException {
         if (bytes.length > bytesMax) {
             throw tooLarge();
         }
         return DocumentHeads.repeat(grid(bytes).table());
     }
 
-    private Grid grid(byte[] bytes) throws UnreadableTable {
+    private SheetGrid grid(byte[] bytes) throws UnreadableTableException {
         if (BinaryWorkbook.looksLike(bytes)) {
             return BinaryWorkbook.read(bytes, this);
         }
         return Spreadsheet.looksLike(bytes) ? Spreadsheet.read(bytes, this) : SeparatedText.read(bytes, this);
     }
 
-    public UnreadableTable tooLarge() {
-        return new UnreadableTable("table.too-large", bytesMax / MEGABYTE, rowsMax);
+    public UnreadableTableException tooLarge() {
+        return new UnreadableTableException("table.too-large", bytesMax / MEGABYTE, rowsMax);
     }
 }

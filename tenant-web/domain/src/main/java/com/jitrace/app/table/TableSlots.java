@@ -1,6 +1,6 @@
 package com.jitrace.app.table;
 
-import com.jitrace.app.limit.Slots;
+import com.jitrace.app.limit.WorkSlots;
 
 /** The places for reading and checking large tables. */
 public final class TableSlots {
@@ -11,7 +11,7 @@ public final class TableSlots {
     private static final int TABLES_MAX = 2;
 
     private static final long WAIT_MILLIS_MAX = 10_000;
-    public static final Slots SLOTS = new Slots("tables", TABLES_MAX, WAIT_MILLIS_MAX);
+    public static final WorkSlots SLOTS = new WorkSlots("tables", TABLES_MAX, WAIT_MILLIS_MAX);
 
     private TableSlots() {}
 }

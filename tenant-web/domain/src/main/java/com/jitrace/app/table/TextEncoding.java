@@ -31,7 +31,7 @@ public final class TextEncoding {
     private TextEncoding() {}
 
     /** The encoding in which the whole file is well-formed text. */
-    static Charset charsetOf(byte[] bytes, Consumer<Sentence> notes) throws UnreadableTable {
+    static Charset charsetOf(byte[] bytes, Consumer<Sentence> notes) throws UnreadableTableException {
         String head = head(bytes);
         if (Stream.of(
                         "\u00D0\u00CF\u0011",
@@ -45,7 +45,7 @@ public final class TextEncoding {
                         "\u00FF\u00D8",
                         "\u001F\u008B")
                 .anyMatch(head::startsWith)) {
-            throw new UnreadableTable("table.other-format");
+            throw new UnreadableTableException("table.other-format");
         }
 
         // one buffer for all attempts; none of these encodings has more characters than bytes
@@ -59,11 +59,11 @@ public final class TextEncoding {
                     .ifPresent(sample -> notes.accept(Sentence.of("table.code-page", sample.group())));
         }
         if (text.chars().anyMatch(c -> c == 0)) {
-            throw new UnreadableTable("table.encoding");
+            throw new UnreadableTableException("table.encoding");
         }
         Matcher lost = LOST_LETTER.matcher(text);
         if (lost.find()) {
-            throw new UnreadableTable(
+            throw new UnreadableTableException(
                     "table.lost-letters",
                     LINE_END.matcher(text).region(0, lost.start()).results().count() + 1);
         }
@@ -71,7 +71,7 @@ public final class TextEncoding {
     }
 
     /** Leaves the text in the buffer. */
-    private static Charset codePageOf(byte[] bytes, CharBuffer text) throws UnreadableTable {
+    private static Charset codePageOf(byte[] bytes, CharBuffer text) throws UnreadableTableException {
         if (!head(bytes).startsWith("\u00EF\u00BB\u00BF")) {
             if (decodes(bytes, CHINESE, text) && HAN_WORD.matcher(text).find() && hasCommonHan(bytes)) {
                 return CHINESE;
@@ -80,7 +80,7 @@ public final class TextEncoding {
                 return WESTERN;
             }
         }
-        throw new UnreadableTable("table.encoding");
+        throw new UnreadableTableException("table.encoding");
     }
 
     /** UTF-16 if the first bytes show it, else UTF-8. */

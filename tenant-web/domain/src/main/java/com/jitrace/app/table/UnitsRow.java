@@ -24,7 +24,7 @@ public final class UnitsRow {
         boolean hasUnit = false;
         for (int column = 0; column < header.size(); column++) {
             String cell = Table.cell(table.rows().getFirst(), column);
-            if (ReportRows.isFiller(cell) || Header.MEASURE.test(cell)) {
+            if (ReportRows.isFiller(cell) || ColumnHeader.MEASURE.test(cell)) {
                 continue;
             }
             Matcher unit = UNIT.matcher(cell);
@@ -46,7 +46,7 @@ public final class UnitsRow {
 
     /** A word below a known header, such as that of serials, is a value. */
     private static boolean isMeasured(Table table, int column) {
-        return !Header.isKnown(table.header().get(column))
+        return !ColumnHeader.isKnown(table.header().get(column))
                 && table.cells(column)
                         .anyMatch(cell -> !WrittenNumber.meanings(cell, "").isEmpty());
     }

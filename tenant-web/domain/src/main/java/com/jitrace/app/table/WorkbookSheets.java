@@ -20,33 +20,33 @@ final class WorkbookSheets {
     /** Calls {@link #put} for each cell of a row, and then {@link #endRow}; the rows in their order. */
     @FunctionalInterface
     interface SheetRows {
-        void read() throws IOException, UnreadableTable;
+        void read() throws IOException, UnreadableTableException;
     }
 
     private final TableKind kind;
     private final List<String> row = new ArrayList<>();
-    private Grid grid;
+    private SheetGrid grid;
     private MergedCells merged = new MergedCells(List.of());
-    private @Nullable Grid best;
-    private Optional<UnreadableTable> beyondLimit = Optional.empty();
+    private @Nullable SheetGrid best;
+    private Optional<UnreadableTableException> beyondLimit = Optional.empty();
     private int bytesLeft = Spreadsheet.TABLE_BYTES_MAX;
     private int hiddenRows;
 
     WorkbookSheets(TableKind kind) {
         this.kind = kind;
-        this.grid = new Grid(kind, true);
+        this.grid = new SheetGrid(kind, true);
     }
 
     /** @param name present if the workbook has several */
     void add(Optional<String> name, MergedCells mergedCells, SheetRows rows) throws IOException {
-        grid = new Grid(kind, true);
+        grid = new SheetGrid(kind, true);
         merged = mergedCells;
         hiddenRows = 0;
         row.clear();
-        Optional<UnreadableTable> fault = Optional.empty();
+        Optional<UnreadableTableException> fault = Optional.empty();
         try {
             rows.read();
-        } catch (UnreadableTable e) {
+        } catch (UnreadableTableException e) {
             fault = Optional.of(e); // counts only if this sheet is the table
         }
         if (hiddenRows > 0) {
@@ -59,7 +59,7 @@ final class WorkbookSheets {
         }
     }
 
-    void put(int line, int column, String text) throws IOException, UnreadableTable {
+    void put(int line, int column, String text) throws IOException, UnreadableTableException {
         bytesLeft -= utf8Bytes(text);
         if (bytesLeft < 0) {
             throw new IOException("the cells have more than " + Spreadsheet.TABLE_BYTES_MAX + " bytes of text");
@@ -68,11 +68,11 @@ final class WorkbookSheets {
             row.addAll(Collections.nCopies(Math.max(0, column + 1 - row.size()), ""));
             row.set(column, text);
         } else if (!text.isBlank()) {
-            throw new UnreadableTable("table.too-many-columns", line, kind.columnsMax());
+            throw new UnreadableTableException("table.too-many-columns", line, kind.columnsMax());
         }
     }
 
-    void endRow(int line, boolean isHidden) throws IOException, UnreadableTable {
+    void endRow(int line, boolean isHidden) throws IOException, UnreadableTableException {
         for (Map.Entry<Integer, String> cell : merged.fromAbove(line, row).entrySet()) {
             put(line, cell.getKey(), cell.getValue());
         }
@@ -84,9 +84,9 @@ final class WorkbookSheets {
         row.clear();
     }
 
-    Grid best() throws UnreadableTable {
+    SheetGrid best() throws UnreadableTableException {
         if (best == null || beyondLimit.isPresent()) {
-            throw beyondLimit.orElseGet(() -> new UnreadableTable("table.empty"));
+            throw beyondLimit.orElseGet(() -> new UnreadableTableException("table.empty"));
         }
         return best;
     }

@@ -45,7 +45,8 @@ public record Language(String tag) implements Serializable {
                     .distinct()
                     .sorted(Comparator.comparingInt((Language one) -> one.tag().length())
                             .thenComparing(Language::tag))
-                    .forEach(one -> CONSOLE.forEach(reader -> ALL.putIfAbsent(Spelling.fold(one.nameIn(reader)), one)));
+                    .forEach(one -> CONSOLE.forEach(
+                            reader -> ALL.putIfAbsent(SpellingNormaliser.fold(one.nameIn(reader)), one)));
             ALL.putAll(Map.of("chinese", CHINESE, "中文", CHINESE));
         }
 
@@ -82,7 +83,7 @@ public record Language(String tag) implements Serializable {
 
     /** The language with this tag, or with this name in a language of the console. */
     public static Optional<Language> ofTagOrName(String typed) {
-        return ofTag(typed).or(() -> Optional.ofNullable(LanguageNames.ALL.get(Spelling.fold(typed))));
+        return ofTag(typed).or(() -> Optional.ofNullable(LanguageNames.ALL.get(SpellingNormaliser.fold(typed))));
     }
 
     /** The ranges of an Accept-Language header in small letters, best first, without variants and extensions. Unreadable entries are left out. */

@@ -21,13 +21,13 @@ public record Sentence(String key, List<String> arguments) {
         return new Sentence(key, Arrays.stream(arguments).map(String::valueOf).toList());
     }
 
-    public static Sentence ofPack(Translated words) {
+    public static Sentence ofPack(BilingualText words) {
         return of(OF_A_PACK, words.english(), words.chinese());
     }
 
     public String in(Texts texts) {
         return key.equals(OF_A_PACK)
-                ? new Translated(arguments.get(0), arguments.get(1)).in(texts.language())
+                ? new BilingualText(arguments.get(0), arguments.get(1)).in(texts.language())
                 : texts.say(key, arguments.toArray());
     }
 }

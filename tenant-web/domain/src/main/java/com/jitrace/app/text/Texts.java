@@ -155,10 +155,10 @@ public final class Texts {
             return text;
         }
         Object[] arguments = Stream.of(values)
-                .map(value -> value instanceof Translated words ? words.in(language) : value)
+                .map(value -> value instanceof BilingualText words ? words.in(language) : value)
                 .toArray();
         try {
-            return Formats.message(text, language, arguments);
+            return TextFormats.message(text, language, arguments);
         } catch (IllegalArgumentException e) {
             // an operator's text may ask for the plural of what is no number
             LOG.log(Level.WARNING, "the text " + key + " in " + language + " does not fit its values", e);
@@ -180,11 +180,11 @@ public final class Texts {
 
     /** Like "October 5, 2026". */
     public String day(LocalDate day) {
-        return Formats.day(day, language);
+        return TextFormats.day(day, language);
     }
 
     /** Like "October 2026". */
     public String month(YearMonth month) {
-        return Formats.month(month, language);
+        return TextFormats.month(month, language);
     }
 }

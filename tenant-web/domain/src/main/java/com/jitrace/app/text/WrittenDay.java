@@ -32,8 +32,8 @@ public record WrittenDay(LocalDate first, LocalDate last) {
         if (typed.length() > CHARACTERS_MAX) {
             return List.of();
         }
-        String text =
-                CAPTION.matcher(Spelling.plain(typed).toLowerCase(Locale.ROOT)).replaceFirst("");
+        String text = CAPTION.matcher(SpellingNormaliser.plain(typed).toLowerCase(Locale.ROOT))
+                .replaceFirst("");
         Matcher count = SPREADSHEET_DAYS.matcher(text);
         if (count.matches()) {
             LocalDate day = SPREADSHEET_DAY_ZERO.plusDays(Integer.parseInt(count.group(1)));

@@ -34,7 +34,7 @@ public final class WrittenNumber {
         if (typed.length() > CHARACTERS_MAX) {
             return List.of();
         }
-        String text = withoutUnit(Spelling.plain(typed), Spelling.plain(unit));
+        String text = withoutUnit(SpellingNormaliser.plain(typed), SpellingNormaliser.plain(unit));
         if (text.endsWith(TEN_THOUSAND)) {
             return meanings(text.substring(0, text.length() - 1), "").stream()
                     .limit(1)
@@ -59,7 +59,7 @@ public final class WrittenNumber {
         if (!plain.isEmpty() || typed.length() > CHARACTERS_MAX) {
             return plain;
         }
-        Matcher amount = WITH_UNIT.matcher(Spelling.plain(typed));
+        Matcher amount = WITH_UNIT.matcher(SpellingNormaliser.plain(typed));
         return amount.matches()
                 ? WrittenUnit.factor(amount.group(2), unit).stream()
                         .flatMap(
@@ -72,7 +72,7 @@ public final class WrittenNumber {
     public static boolean isNegative(String typed) {
         return !typed.isEmpty()
                 && typed.length() <= CHARACTERS_MAX
-                && NEGATIVE.matcher(Spelling.plain(typed)).matches();
+                && NEGATIVE.matcher(SpellingNormaliser.plain(typed)).matches();
     }
 
     /** A number of things, below a thousand million. It has no decimals, so "1,000" and "1.000" are a thousand. */

@@ -40,7 +40,7 @@ public record WrittenTime(LocalDate day, Optional<LocalTime> time, Optional<Zone
         if (typed.length() > CHARACTERS_MAX) {
             return List.of();
         }
-        String text = Spelling.plain(typed).toLowerCase(Locale.ROOT);
+        String text = SpellingNormaliser.plain(typed).toLowerCase(Locale.ROOT);
         Matcher timed = TIMED.matcher(text);
         if (!timed.matches()) {
             return days(text)
@@ -119,7 +119,7 @@ public record WrittenTime(LocalDate day, Optional<LocalTime> time, Optional<Zone
                     Integer.parseInt(
                             Character.isDigit(month.charAt(0))
                                     ? month
-                                    : MONTHS.getOrDefault(Spelling.fold(month), "0")),
+                                    : MONTHS.getOrDefault(SpellingNormaliser.fold(month), "0")),
                     Integer.parseInt(day)));
         } catch (DateTimeException noSuchDay) {
             return Stream.empty();
@@ -132,7 +132,7 @@ public record WrittenTime(LocalDate day, Optional<LocalTime> time, Optional<Zone
             for (Month month : Month.values()) {
                 for (TextStyle style : List.of(TextStyle.FULL, TextStyle.SHORT)) {
                     months.put(
-                            Spelling.fold(month.getDisplayName(style, Locale.of(language))),
+                            SpellingNormaliser.fold(month.getDisplayName(style, Locale.of(language))),
                             String.valueOf(month.getValue()));
                 }
             }

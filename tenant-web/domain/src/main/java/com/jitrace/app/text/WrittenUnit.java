@@ -41,7 +41,7 @@ record WrittenUnit(String symbol, String base, BigDecimal size, List<String> nam
     }
 
     private static Optional<WrittenUnit> called(String written) {
-        String word = Spelling.plain(written);
+        String word = SpellingNormaliser.plain(written);
         return ALL.stream()
                 .filter(unit -> unit.symbol.equals(word) || unit.names.contains(word))
                 .findFirst();

@@ -12,7 +12,7 @@ public final class WrittenYesNo {
 
     /** Empty for any other word. */
     public static Optional<Boolean> read(String typed) {
-        String word = Spelling.fold(typed);
+        String word = SpellingNormaliser.fold(typed);
         if (YES.matcher(word).matches()) {
             return Optional.of(true);
         }

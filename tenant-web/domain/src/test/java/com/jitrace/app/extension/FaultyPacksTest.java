@@ -59,12 +59,12 @@ class FaultyPacksTest {
             Instant.EPOCH,
             LocalDate.EPOCH);
     /** The methods that are called after the start. */
-    private static final Map<String, BiConsumer<PackCalls, PackItem>> CALLS = Map.ofEntries(
+    private static final Map<String, BiConsumer<PackCaller, PackItem>> CALLS = Map.ofEntries(
             Map.entry(
                     "checkTogether",
                     (calls, item) -> assertThat(calls.checkProduct(item.pack().productFields(), Map.of()))
                             .map(Problem::code)
-                            .containsExactly(PackCalls.NOT_CHECKED)),
+                            .containsExactly(PackCaller.NOT_CHECKED)),
             Map.entry(
                     "checkStep",
                     (calls, item) -> assertThat(calls.checkStep(item, STEP))
@@ -74,7 +74,7 @@ class FaultyPacksTest {
                     "reactTo",
                     (calls, item) -> assertThat(calls.reactTo(item))
                             .map(PackFinding::code)
-                            .containsExactly(PackCalls.NOT_CHECKED)),
+                            .containsExactly(PackCaller.NOT_CHECKED)),
             Map.entry(
                     "verdictReasons",
                     (calls, item) -> assertThat(calls.verdictReasons(item))
@@ -110,7 +110,7 @@ class FaultyPacksTest {
             Map.entry(
                     "labelVintage",
                     (calls, item) -> assertThat(calls.labelVintage(item)).isEmpty()),
-            Map.entry("requiresQrCode", PackCalls::requiresQrCode));
+            Map.entry("requiresQrCode", PackCaller::requiresQrCode));
 
     private final PackRunner runner = new PackRunner(Clock.systemUTC());
     private final Semaphore end = new Semaphore(0);
@@ -144,7 +144,7 @@ class FaultyPacksTest {
     }
 
     private PackRunner.PackFault provoke(String method, Duration limit, Supplier<?> fault) {
-        BiConsumer<PackCalls, PackItem> call = CALLS.get(method);
+        BiConsumer<PackCaller, PackItem> call = CALLS.get(method);
         if (method.equals("template")) {
             return provokeByTemplate(limit, fault);
         }
@@ -153,11 +153,12 @@ class FaultyPacksTest {
         if (atStart) {
             assertThat(packs.all()).isEmpty();
         } else if (call == null) {
-            assertThat(new DeclaredPassports(packs, TestApplication.running().the(EnabledPacks.class), limit)
+            assertThat(new DeclaredPassportCache(
+                                    packs, TestApplication.running().the(EnabledPackCache.class), limit)
                             .ofPack("tea"))
                     .isEmpty();
         } else {
-            call.accept(new PackCalls(packs, limit), item(packs));
+            call.accept(new PackCaller(packs, limit), item(packs));
         }
         assertThat(runner.faults()).hasSize(1);
         return runner.faults().getFirst();
@@ -209,8 +210,8 @@ class FaultyPacksTest {
                 })),
                 runner,
                 LONG);
-        new PackCalls(packs, SHORT).verdictReasons(item(packs));
-        PackCalls patient = new PackCalls(packs, LONG);
+        new PackCaller(packs, SHORT).verdictReasons(item(packs));
+        PackCaller patient = new PackCaller(packs, LONG);
 
         assertThat(patient.verdictReasons(item(packs))).hasSize(1);
         assertThat(patient.checkStep(item(packs), STEP)).isEmpty();
@@ -227,17 +228,17 @@ class FaultyPacksTest {
                         ProductAttribute.optional("height", "Height", new ValueType.WholeNumber(0, 9000))
                                 .in(new Unit("MTR", "m")),
                         ProductAttribute.optional("shaded", "Shaded", new ValueType.YesNo())));
-        new PackLabels(
+        new PackLabelStore(
                         new InstalledPacks(List.of(tea), runner, LONG),
                         databases,
                         TestApplication.running().the(PackLabelRepository.class))
                 .start((name, work) -> {});
 
-        PackLabels without = new PackLabels(
+        PackLabelStore packLabelStore = new PackLabelStore(
                 new InstalledPacks(List.of(), runner, LONG),
                 databases,
                 TestApplication.running().the(PackLabelRepository.class));
-        assertThat(without.of(
+        assertThat(packLabelStore.of(
                         new BrandPacks(List.of(), List.of(), OwnRules.NONE),
                         Map.of("tea.height", "800", "tea.shaded", "yes"),
                         Language.CHINESE))

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Test;
 class AbandonedBrandsTest {
     private final TestApplication application = TestApplication.running();
     private final Databases databases = application.the(Databases.class);
-    private final Organisations organisations = application.the(Organisations.class);
+    private final OrganisationDirectory organisationDirectory = application.the(OrganisationDirectory.class);
 
     @Test
     void theNextProposalDropsOnlyDatabasesThatNobodyCanGet() {
-        OrganisationId abandoned = proposed(organisations.prepare(), Duration.ofDays(-2));
-        OrganisationId justExpired = proposed(organisations.prepare(), Duration.ofMinutes(-1));
+        OrganisationId abandoned = proposed(organisationDirectory.prepare(), Duration.ofDays(-2));
+        OrganisationId justExpired = proposed(organisationDirectory.prepare(), Duration.ofMinutes(-1));
         OrganisationId admitted =
                 proposed(TestOrganisation.brand(application, "Admitted").id(), Duration.ofDays(-2));
 

@@ -2,20 +2,20 @@ package com.jitrace.app.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.fileimport.ImportingMovements;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.fileimport.MovementImportService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.assembly.AsBuilt;
-import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -41,7 +41,7 @@ class BetweenOrganisationsIT {
     private static final TestChannel WINE = TestChannel.of("Walled");
     private static final TestOrganisation RIVAL = TestOrganisation.brand(APPLICATION, "Rival");
     private static final String CODE = "partners.not-for-shipping";
-    private static final Recorded REFUSED = new Recorded.NotRecorded(List.of(new Refusal("", CODE)));
+    private static final RecordingResult REFUSED = new RecordingResult.NotRecorded(List.of(new Refusal("", CODE)));
 
     @Test
     void goodsGoOnlyToThoseWhomTheBrandLetsThePartnerSee() {
@@ -52,39 +52,39 @@ class BetweenOrganisationsIT {
         for (String to : List.of(RIVAL.party(RIVAL), unseen, "0".repeat(32))) {
             assertThat(ship(to)).isEqualTo(REFUSED);
         }
-        ImportingMovements importing = APPLICATION.the(ImportingMovements.class);
+        MovementImportService movementImportService = APPLICATION.the(MovementImportService.class);
         byte[] file = ("code,region,to\n" + WINE.code(0) + ",DE-HH," + unseen + "\n").getBytes(StandardCharsets.UTF_8);
-        assertThat(WINE.asShop(() -> importing.commit(
-                        ((ImportOutcome.Preview) importing.read("ship", file, ZoneOffset.UTC))
+        assertThat(WINE.asShop(() -> movementImportService.commit(
+                        ((ImportResult.Preview) movementImportService.read("ship", file, ZoneOffset.UTC))
                                 .file()
                                 .id(),
                         false)))
-                .isEqualTo(new ImportOutcome.Refused(FieldFault.of("", CODE)));
+                .isEqualTo(new ImportResult.Refused(FieldFault.of("", CODE)));
         TestChannel.certified(ship(WINE.brand().party(WINE.brand())));
     }
 
     @Test
     void aCopiedNumberDoesNotHideAUnitOfTheAddressee() {
         String sscc = "106141411234567897";
-        RecordingMovements movements = APPLICATION.the(RecordingMovements.class);
-        Recorded.Waiting own = (Recorded.Waiting) WINE.asBrand(() -> movements.record(
+        MovementService movementService = APPLICATION.the(MovementService.class);
+        RecordingResult.Waiting own = (RecordingResult.Waiting) WINE.asBrand(() -> movementService.record(
                 new PackGoods(WINE.items(10, 11), Optional.empty(), Optional.of(sscc), Optional.empty())));
         WINE.ship(WINE.items(12, 12));
         WINE.receive(WINE.items(12, 12));
         long now = APPLICATION.clock().millis();
         WINE.asBrand(() -> APPLICATION
-                .the(Authorising.class)
+                .the(AuthorisationService.class)
                 .authorise(
                         WINE.shop().party(WINE.brand()),
-                        new Authorising.Scope(
+                        new AuthorisationService.Scope(
                                 Set.of(Act.PACK), Set.of(WINE.product()), Set.of("*"), now, now + 3_600_000)));
         APPLICATION.settle();
         APPLICATION.clock().move(Duration.ofMinutes(1));
-        WINE.asShop(() -> movements.record(new PackGoods(
+        WINE.asShop(() -> movementService.record(new PackGoods(
                 WINE.items(12, 12), Optional.empty(), Optional.of(sscc), Optional.of(TestChannel.HAMBURG))));
         APPLICATION.settle();
         TestChannel.certified(WINE.asShop(() -> APPLICATION
-                .the(RecordingMovements.class)
+                .the(MovementService.class)
                 .record(new ShipGoods(
                         new Selection.OfUnit(sscc),
                         WINE.brand().party(WINE.brand()),
@@ -98,9 +98,9 @@ class BetweenOrganisationsIT {
         assertThat(found).contains(own.unit().orElseThrow().id());
     }
 
-    private static Recorded ship(String to) {
+    private static RecordingResult ship(String to) {
         return WINE.asShop(() -> APPLICATION
-                .the(RecordingMovements.class)
+                .the(MovementService.class)
                 .record(new ShipGoods(WINE.items(0, 0), to, Optional.of(TestChannel.HAMBURG))));
     }
 
@@ -108,7 +108,7 @@ class BetweenOrganisationsIT {
     void countedPiecesAreNotHandedToAStranger() {
         AssemblyRecorder.Flow over = new AssemblyRecorder.Flow(Stock.Flow.OVER, 1, Optional.of(RIVAL.party(RIVAL)));
         assertThat(WINE.asBrand(() ->
-                        APPLICATION.the(AssemblingItems.class).count(WINE.product(), "L-1", over, Optional.empty())))
+                        APPLICATION.the(AssemblyService.class).count(WINE.product(), "L-1", over, Optional.empty())))
                 .isEqualTo(REFUSED);
     }
 
@@ -117,8 +117,8 @@ class BetweenOrganisationsIT {
         WINE.ship(WINE.items(5, 5));
         WINE.receive(WINE.items(5, 5));
         Supplier<AsBuilt> compare = () -> APPLICATION
-                .the(AssemblingItems.class)
-                .compare(new AssemblingItems.Scanned(WINE.code(5), List.of(), List.of()), true);
+                .the(AssemblyService.class)
+                .compare(new AssemblyService.Scanned(WINE.code(5), List.of(), List.of()), true);
         assertThat(WINE.shop().as(Role.CLERK, compare).refusals())
                 .extracting(Refusal::code)
                 .as("the holder's answer comes from the bill")
@@ -131,19 +131,22 @@ class BetweenOrganisationsIT {
 
     @Test
     void twoBrandsThatInviteTheSameNewPartnerDoNotShareIt() throws Exception {
-        List<Callable<InvitingPartners.Outcome>> both = Stream.of(WINE.brand(), RIVAL)
+        List<Callable<PartnerInvitationService.Outcome>> both = Stream.of(WINE.brand(), RIVAL)
                 .map(brand -> brand.person(Role.BRAND_ADMIN))
-                .<Callable<InvitingPartners.Outcome>>map(admin -> () -> APPLICATION.as(
+                .<Callable<PartnerInvitationService.Outcome>>map(admin -> () -> APPLICATION.as(
                         admin,
                         () -> APPLICATION
-                                .the(InvitingPartners.class)
-                                .inviteNew("Wanted Twice", "guest@" + admin.accountId(), InvitingPartners.Trade.BOTH)))
+                                .the(PartnerInvitationService.class)
+                                .inviteNew(
+                                        "Wanted Twice",
+                                        "guest@" + admin.accountId(),
+                                        PartnerInvitationService.Trade.BOTH)))
                 .toList();
         try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
-            List<Future<InvitingPartners.Outcome>> done = threads.invokeAll(both);
+            List<Future<PartnerInvitationService.Outcome>> done = threads.invokeAll(both);
             assertThat(List.of(done.get(0).get(), done.get(1).get()))
-                    .hasAtLeastOneElementOfType(InvitingPartners.Invited.class)
-                    .contains(new InvitingPartners.NotInvited("apply.name-taken"));
+                    .hasAtLeastOneElementOfType(PartnerInvitationService.Invited.class)
+                    .contains(new PartnerInvitationService.NotInvited("apply.name-taken"));
         }
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.governance.tier.AdmittingPartners;
+import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -97,10 +97,10 @@ class PartnerQuotaTest {
                                     Role.BRAND_ADMIN,
                                     () -> List.of(
                                             application
-                                                    .the(AdmittingPartners.class)
+                                                    .the(PartnerAdmissionService.class)
                                                     .admit("", form),
                                             application
-                                                    .the(InvitingPartners.class)
+                                                    .the(PartnerInvitationService.class)
                                                     .inviteKnown(reference))))
                     .allSatisfy(outcome -> assertThat(outcome.toString()).contains("partners.too-many"));
         } finally {

@@ -3,7 +3,7 @@ package com.jitrace.app.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.limit.ReadingMemory;
+import com.jitrace.app.limit.ReadMemoryBudget;
 import jakarta.json.JsonValue;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class JsonInputTest {
     @ValueSource(strings = {"", "{", "{\"secret\":}", "[secret]", "[1e9999999999]", "[\"\\usecret\"]", "\u0000"})
     void whatIsNoJsonIsRefusedWithoutQuotingIt(String json) {
         assertThatThrownBy(() -> of(json))
-                .isInstanceOf(UnreadableJson.class)
+                .isInstanceOf(UnreadableJsonException.class)
                 .hasMessageStartingWith("This is not valid JSON")
                 .hasMessageNotContaining("secret");
     }
@@ -44,13 +44,15 @@ class JsonInputTest {
     @Test
     void aLargeTreeIsBuiltInReservedMemory() {
 
-        int during = of(list(200_000)).bind(in -> ReadingMemory.SLOTS.taken());
+        int during = of(list(200_000)).bind(in -> ReadMemoryBudget.SLOTS.taken());
 
         assertThat(during).isGreaterThan(40);
     }
 
     private static void assertRefused(String json, String limit) {
-        assertThatThrownBy(() -> of(json)).isInstanceOf(UnreadableJson.class).hasMessageContaining(limit);
+        assertThatThrownBy(() -> of(json))
+                .isInstanceOf(UnreadableJsonException.class)
+                .hasMessageContaining(limit);
     }
 
     private static JsonInput of(String json) {

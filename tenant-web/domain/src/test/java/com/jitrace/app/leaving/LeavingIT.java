@@ -3,28 +3,28 @@ package com.jitrace.app.leaving;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.consumer.report.Answered;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
-import com.jitrace.app.consumer.report.Reporting;
-import com.jitrace.app.consumer.verification.State;
-import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.consumer.report.ReportedVerdict;
+import com.jitrace.app.consumer.verification.VerdictService;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.ApiKeys;
-import com.jitrace.app.organisation.account.ClosingOrganisations;
-import com.jitrace.app.organisation.account.KeyHolders;
-import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.AccessDeniedException;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.ApiKeyAuthenticator;
+import com.jitrace.app.organisation.account.ApiKeyIssuer;
+import com.jitrace.app.organisation.account.OrganisationCloser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.approval.TwoPersons;
-import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.organisation.schema.TableCatalogue;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -53,9 +53,9 @@ class LeavingIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final String PASSWORD = "a password of a test";
 
-    private final ExportingEverything exporting = APPLICATION.the(ExportingEverything.class);
-    private final EndingOrganisation ending = APPLICATION.the(EndingOrganisation.class);
-    private final Accounts accounts = APPLICATION.the(Accounts.class);
+    private final DataExportService dataExportService = APPLICATION.the(DataExportService.class);
+    private final OrganisationEndService organisationEndService = APPLICATION.the(OrganisationEndService.class);
+    private final AccountService accountService = APPLICATION.the(AccountService.class);
     private final Databases databases = APPLICATION.the(Databases.class);
 
     @Test
@@ -78,17 +78,21 @@ class LeavingIT {
                     .execute(session);
             return true;
         });
-        assertThatThrownBy(() -> brand.as(Role.CLERK, exporting::ask)).isInstanceOf(NotAllowed.class);
-        assertThat(brand.as(Role.BRAND_ADMIN, exporting::ask)).isEqualTo(ExportingEverything.Asking.NEEDS_APPROVAL);
-        assertThat(brand.as(Role.BRAND_ADMIN, exporting::ask)).isEqualTo(ExportingEverything.Asking.UNDER_WAY);
+        assertThatThrownBy(() -> brand.as(Role.CLERK, dataExportService::ask))
+                .isInstanceOf(AccessDeniedException.class);
+        assertThat(brand.as(Role.BRAND_ADMIN, dataExportService::ask))
+                .isEqualTo(DataExportService.Asking.NEEDS_APPROVAL);
+        assertThat(brand.as(Role.BRAND_ADMIN, dataExportService::ask)).isEqualTo(DataExportService.Asking.UNDER_WAY);
         APPLICATION.settle();
-        assertThat(brand.as(Role.BRAND_ADMIN, exporting::fetch)).isEmpty();
+        assertThat(brand.as(Role.BRAND_ADMIN, dataExportService::fetch)).isEmpty();
 
-        accounts.open(brand.id(), "second@moving", "Second", PASSWORD, Set.of(Role.BRAND_ADMIN));
-        SignedIn second = accounts.byLogin("second@moving").orElseThrow();
-        TwoPersons two = APPLICATION.the(TwoPersons.class);
+        accountService.open(brand.id(), "second@moving", "Second", PASSWORD, Set.of(Role.BRAND_ADMIN));
+        SignedIn second = accountService.byLogin("second@moving").orElseThrow();
+        ApprovalService approvalService = APPLICATION.the(ApprovalService.class);
         APPLICATION.as(
-                second, () -> two.decide(two.waitingFor(second).getFirst().id(), true));
+                second,
+                () -> approvalService.decide(
+                        approvalService.waitingFor(second).getFirst().id(), true));
         Map<String, String> files = files(brand, Role.BRAND_ADMIN);
 
         assertThat(files.get("tables/product.jsonl")).contains("Last Vintage 末");
@@ -104,11 +108,13 @@ class LeavingIT {
                                 .text("leaf")))
                 .anyMatch(leaf -> leaf.contains("\"issue\"") && leaf.contains(ref));
         assertThat(String.join("", files.values())).doesNotContain("wrapped", "argon2", "token_hash");
-        assertThatThrownBy(() -> brand.as(Role.BRAND_USER, exporting::fetch)).isInstanceOf(NotAllowed.class);
-        Jobs jobs = APPLICATION.the(Jobs.class);
+        assertThatThrownBy(() -> brand.as(Role.BRAND_USER, dataExportService::fetch))
+                .isInstanceOf(AccessDeniedException.class);
+        JobService jobService = APPLICATION.the(JobService.class);
         assertThat(brand.as(
                         Role.BRAND_ADMIN,
-                        () -> jobs.result(exporting.newest().orElseThrow().id())))
+                        () -> jobService.result(
+                                dataExportService.newest().orElseThrow().id())))
                 .isEmpty();
     }
 
@@ -135,30 +141,36 @@ class LeavingIT {
         TestChannel.certified(brand.as(
                 Role.BRAND_ADMIN,
                 () -> APPLICATION
-                        .the(RecordingMovements.class)
+                        .the(MovementService.class)
                         .record(new ReleaseGoods(new Selection.Range(ref, 0, 0), "L-1", Optional.empty()))));
-        String login = accounts.login(brand.person(Role.BRAND_USER).accountId());
-        String key = APPLICATION.the(ApiKeys.class).issue(login, "line", Duration.ofDays(300));
+        String login = accountService.login(brand.person(Role.BRAND_USER).accountId());
+        String key = APPLICATION.the(ApiKeyIssuer.class).issue(login, "line", Duration.ofDays(300));
         ProblemReport.Subject subject = new ProblemReport.Subject(brand.gtin(1), code(ref), "OPEN");
         String earlier = report(subject);
 
-        assertThat(brand.as(Role.BRAND_ADMIN, () -> ending.announce("Closing"))).isFalse();
-        assertThat(brand.as(Role.BRAND_ADMIN, () -> ending.announce(brand.name().toLowerCase(Locale.ROOT))))
+        assertThat(brand.as(Role.BRAND_ADMIN, () -> organisationEndService.announce("Closing")))
+                .isFalse();
+        assertThat(brand.as(
+                        Role.BRAND_ADMIN,
+                        () -> organisationEndService.announce(brand.name().toLowerCase(Locale.ROOT))))
                 .isTrue();
         assertThat(brand.as(Role.BRAND_USER, APPLICATION.the(Notifications.class)::unseen))
                 .hasSize(1);
-        pass(EndingOrganisation.NOTICE.minusHours(1));
-        assertThat(accounts.signIn(login, PASSWORD)).isInstanceOf(Accounts.Welcome.class);
+        pass(OrganisationEndService.NOTICE.minusHours(1));
+        assertThat(accountService.signIn(login, PASSWORD)).isInstanceOf(AccountService.Welcome.class);
         pass(Duration.ofHours(1));
 
-        assertThat(accounts.signIn(login, PASSWORD)).isInstanceOf(Accounts.WrongNameOrPassword.class);
-        assertThat(APPLICATION.the(KeyHolders.class).holder(key)).isEmpty();
-        assertThat(accounts.standing(brand.person(Role.BRAND_ADMIN).accountId()))
+        assertThat(accountService.signIn(login, PASSWORD)).isInstanceOf(AccountService.WrongNameOrPassword.class);
+        assertThat(APPLICATION.the(ApiKeyAuthenticator.class).holder(key)).isEmpty();
+        assertThat(accountService.standing(brand.person(Role.BRAND_ADMIN).accountId()))
                 .isEmpty();
-        assertThat(APPLICATION.the(Verifying.class).verify(code(ref)).state()).isEqualTo(State.OPEN);
+        assertThat(APPLICATION.the(VerdictService.class).verify(code(ref)).state())
+                .isEqualTo(VerdictState.OPEN);
         assertThat(List.of(earlier, report(subject)))
-                .allMatch(token ->
-                        APPLICATION.the(Reporting.class).find(subject, token).isPresent());
+                .allMatch(token -> APPLICATION
+                        .the(ProblemReportService.class)
+                        .find(subject, token)
+                        .isPresent());
         assertThat(databases.of(brand.id(), Sql.of("SELECT id FROM problem_report")::texts))
                 .as("the later report went to the operators")
                 .hasSize(1);
@@ -168,13 +180,13 @@ class LeavingIT {
     void anExportHasALineForEachRangeInOneState() throws IOException {
         TestChannel wine = TestChannel.unshared("Sold Singly");
         TestChannel.certified(wine.asBrand(() -> APPLICATION
-                .the(RecordingMovements.class)
+                .the(MovementService.class)
                 .record(new ReleaseGoods(wine.items(60, 99), TestChannel.LOT, Optional.of(TestChannel.LYON)))));
         wine.ship(wine.items(50, 79));
         wine.receive(wine.items(50, 79));
         wine.sell(wine.items(70, 70));
 
-        assertThat(wine.asShop(exporting::ask)).isEqualTo(ExportingEverything.Asking.STARTED);
+        assertThat(wine.asShop(dataExportService::ask)).isEqualTo(DataExportService.Asking.STARTED);
 
         assertThat(files(wine.shop(), Role.DISTRIBUTOR)
                         .getOrDefault("tables/rm_run.jsonl", "")
@@ -189,30 +201,30 @@ class LeavingIT {
     void aPartnerExportsAloneAndGetsNoGoodsAfterItsEndUnlessItWasWithdrawn() throws IOException {
         TestChannel wine = TestChannel.of("Left Behind");
         TestOrganisation gone = TestChannel.authorised("Gone Fishing");
-        Function<Integer, Recorded> ship = item -> wine.asBrand(() -> APPLICATION
-                .the(RecordingMovements.class)
+        Function<Integer, RecordingResult> ship = item -> wine.asBrand(() -> APPLICATION
+                .the(MovementService.class)
                 .record(new ShipGoods(wine.items(item, item), gone.party(wine.brand()), Optional.empty())));
         TestChannel.certified(ship.apply(0));
-        assertThat(gone.as(Role.DISTRIBUTOR, exporting::ask)).isEqualTo(ExportingEverything.Asking.STARTED);
+        assertThat(gone.as(Role.DISTRIBUTOR, dataExportService::ask)).isEqualTo(DataExportService.Asking.STARTED);
         Map<String, String> files = files(gone, Role.DISTRIBUTOR);
         assertThat(files.get("tables/rm_run.jsonl")).hasLineCount(1).contains(wine.ref());
         assertThat(files.get("proofs/told.jsonl")).contains(wine.ref());
         assertThat(String.join("", files.values())).doesNotContain(wine.code(0));
 
-        gone.as(Role.DISTRIBUTOR, () -> ending.announce(gone.name()));
+        gone.as(Role.DISTRIBUTOR, () -> organisationEndService.announce(gone.name()));
         wine.asShop(() -> {
-            assertThat(ending.announce(wine.shop().name())).isTrue();
-            ending.withdraw();
+            assertThat(organisationEndService.announce(wine.shop().name())).isTrue();
+            organisationEndService.withdraw();
             return true;
         });
-        pass(EndingOrganisation.NOTICE);
-        assertThat(ship.apply(1)).isInstanceOf(Recorded.NotRecorded.class);
+        pass(OrganisationEndService.NOTICE);
+        assertThat(ship.apply(1)).isInstanceOf(RecordingResult.NotRecorded.class);
         wine.ship(wine.items(1, 1));
     }
 
     private static void pass(Duration time) {
         APPLICATION.clock().move(time);
-        APPLICATION.the(ClosingOrganisations.class).round();
+        APPLICATION.the(OrganisationCloser.class).round();
     }
 
     private static String code(String ref) {
@@ -220,13 +232,13 @@ class LeavingIT {
     }
 
     private static String report(ProblemReport.Subject subject) {
-        return ((Reporting.Reported) APPLICATION
-                        .the(Reporting.class)
+        return ((ProblemReportService.Reported) APPLICATION
+                        .the(ProblemReportService.class)
                         .report(
                                 subject,
                                 new ReportWords(ReportKind.DIFFERS, "torn seal", "", "", ""),
                                 List.of(),
-                                new Answered("en", "{}", new byte[0])))
+                                new ReportedVerdict("en", "{}", new byte[0])))
                 .token();
     }
 
@@ -235,8 +247,10 @@ class LeavingIT {
         pass(Duration.ofSeconds(2));
         APPLICATION.settle();
         Map<String, String> files = new HashMap<>();
-        try (ZipFile zip = new ZipFile(
-                of.as(administrator, exporting::fetch).orElseThrow().file().toFile())) {
+        try (ZipFile zip = new ZipFile(of.as(administrator, dataExportService::fetch)
+                .orElseThrow()
+                .file()
+                .toFile())) {
             for (ZipEntry entry : zip.stream().toList()) {
                 files.put(
                         entry.getName(), new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8));

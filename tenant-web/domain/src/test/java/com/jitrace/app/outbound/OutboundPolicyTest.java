@@ -2,7 +2,7 @@ package com.jitrace.app.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.outbound.OutboundFailure.Reason;
+import com.jitrace.app.outbound.OutboundException.Reason;
 import com.jitrace.app.testing.TestReceiver;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,45 +1,45 @@
 package com.jitrace.app.restore;
 
-import static com.jitrace.app.organisation.account.Scope.ALL;
+import static com.jitrace.app.organisation.account.ApiKeyScope.ALL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.exchange.route.ManagingRoutes;
+import com.jitrace.app.exchange.route.RouteControlService;
 import com.jitrace.app.exchange.route.RouteForm;
-import com.jitrace.app.exchange.route.SavingRoutes;
-import com.jitrace.app.exchange.webhook.ManagingWebhooks;
+import com.jitrace.app.exchange.route.RouteService;
 import com.jitrace.app.exchange.webhook.WebhookForm;
-import com.jitrace.app.goods.code.ExportingCodes;
-import com.jitrace.app.goods.code.FetchingCodeExports;
-import com.jitrace.app.governance.support.GrantingSupportAccess;
-import com.jitrace.app.leaving.EndingOrganisation;
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.HelpingWithPasswords;
-import com.jitrace.app.organisation.account.Invitations;
-import com.jitrace.app.organisation.account.KeyHolders;
+import com.jitrace.app.exchange.webhook.WebhookService;
+import com.jitrace.app.goods.code.CodeDownloadService;
+import com.jitrace.app.goods.code.CodeExportService;
+import com.jitrace.app.governance.support.SupportGrantService;
+import com.jitrace.app.leaving.OrganisationEndService;
+import com.jitrace.app.organisation.account.AccessDeniedException;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.ApiKeyAuthenticator;
+import com.jitrace.app.organisation.account.ApiKeyService;
+import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.KeyRequest;
-import com.jitrace.app.organisation.account.ManagingKeys;
-import com.jitrace.app.organisation.account.NotAllowed;
-import com.jitrace.app.organisation.account.OwnAccount;
-import com.jitrace.app.organisation.account.PasswordLinks;
-import com.jitrace.app.organisation.account.ReadingSecurityLog;
+import com.jitrace.app.organisation.account.OwnPasswordService;
+import com.jitrace.app.organisation.account.PasswordLinkService;
+import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityLogService;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.account.Team;
-import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.account.TeamService;
+import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.signon.FakeProvider;
 import com.jitrace.app.organisation.signon.IdentityProvider;
-import com.jitrace.app.organisation.signon.ProviderFault;
+import com.jitrace.app.organisation.signon.IdentityProviderException;
 import com.jitrace.app.organisation.signon.ProviderKind;
-import com.jitrace.app.organisation.signon.SettingUpSignOn;
-import com.jitrace.app.organisation.signon.SigningOn;
+import com.jitrace.app.organisation.signon.SignOnService;
+import com.jitrace.app.organisation.signon.SignOnSettingsService;
 import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.passport.grant.GrantingPassportAccess;
+import com.jitrace.app.passport.grant.PassportGrantService;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
 import com.jitrace.app.testing.TestReceiver;
-import com.jitrace.app.text.Minute;
+import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.launcher.backup.AccessFile;
 import com.jitrace.launcher.database.Installed;
 import java.io.IOException;
@@ -57,8 +57,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A restore brings back no access that was ended after the backup. */
 class AccessAfterRestoreIT extends RestoreFixture {
-    private final ManagingKeys keys = APPLICATION.the(ManagingKeys.class);
-    private final Team team = APPLICATION.the(Team.class);
+    private final ApiKeyService apiKeyService = APPLICATION.the(ApiKeyService.class);
+    private final TeamService teamService = APPLICATION.the(TeamService.class);
 
     @Test
     void keysAndPeopleWaitUntilTheirOwnAdministratorDecides() throws SQLException {
@@ -72,18 +72,23 @@ class AccessAfterRestoreIT extends RestoreFixture {
 
         assertThat(List.of(till, leaked, ofLeaver)).noneMatch(AccessAfterRestoreIT::works);
         assertThat(List.of(clerk, leaver)).noneMatch(AccessAfterRestoreIT::signsIn);
-        assertThat(asAdmin(keys::own)).extracting(ManagingKeys.Key::state).containsOnly(ManagingKeys.State.SUSPENDED);
-        assertThat(TestPeople.news(admin)).contains("security.restored " + Minute.of(backup.toEpochMilli()));
-        assertThat(asAdmin(reviewing::close)).isFalse();
-        String leakedId = APPLICATION.the(KeyHolders.class).idOf(leaked).orElseThrow();
-        assertThat(TestOrganisation.operator(APPLICATION).as(Role.OPERATOR, () -> reviewing.confirm(leakedId)))
+        assertThat(asAdmin(apiKeyService::own))
+                .extracting(ApiKeyService.Key::state)
+                .containsOnly(ApiKeyService.State.SUSPENDED);
+        assertThat(TestPeople.news(admin)).contains("security.restored " + MinuteFormat.of(backup.toEpochMilli()));
+        assertThat(asAdmin(restoreReviewService::close)).isFalse();
+        String leakedId =
+                APPLICATION.the(ApiKeyAuthenticator.class).idOf(leaked).orElseThrow();
+        assertThat(TestOrganisation.operator(APPLICATION)
+                        .as(Role.OPERATOR, () -> restoreReviewService.confirm(leakedId)))
                 .isFalse();
-        assertThatThrownBy(() -> APPLICATION.as(clerk, reviewing::confirmAll)).isInstanceOf(NotAllowed.class);
+        assertThatThrownBy(() -> APPLICATION.as(clerk, restoreReviewService::confirmAll))
+                .isInstanceOf(AccessDeniedException.class);
 
-        assertThat(asAdmin(() -> reviewing.end(leakedId)
-                        && reviewing.end(leaver.accountId())
-                        && reviewing.confirmAll()
-                        && reviewing.close()))
+        assertThat(asAdmin(() -> restoreReviewService.end(leakedId)
+                        && restoreReviewService.end(leaver.accountId())
+                        && restoreReviewService.confirmAll()
+                        && restoreReviewService.close()))
                 .isTrue();
 
         assertThat(List.of(till, leaked, ofLeaver))
@@ -92,32 +97,32 @@ class AccessAfterRestoreIT extends RestoreFixture {
         assertThat(List.of(clerk, leaver))
                 .filteredOn(AccessAfterRestoreIT::signsIn)
                 .containsExactly(clerk);
-        assertThat(asAdmin(APPLICATION.the(ReadingRestores.class)::current))
+        assertThat(asAdmin(APPLICATION.the(RestoreNoticeService.class)::current))
                 .singleElement()
-                .matches(ReadingRestores.Restore::reviewed);
+                .matches(RestoreNoticeService.Restore::reviewed);
         assertThat(column("SELECT kind FROM security_event ORDER BY id"))
                 .containsSubsequence("RESTORED", "RESTORE_ENDED", "RESTORE_CONFIRMED", "RESTORE_REVIEWED");
-        assertThat(asAdmin(APPLICATION.the(ReadingSecurityLog.class)::check).whole())
+        assertThat(asAdmin(APPLICATION.the(SecurityLogService.class)::check).whole())
                 .isTrue();
     }
 
     @Test
     void connectionsWaitAndThoseThatWereOffStayOff() throws Exception {
-        ManagingWebhooks webhooks = APPLICATION.the(ManagingWebhooks.class);
-        GrantingPassportAccess grants = APPLICATION.the(GrantingPassportAccess.class);
-        ManagingRoutes routes = APPLICATION.the(ManagingRoutes.class);
-        SigningOn signOn = APPLICATION.the(SigningOn.class);
+        WebhookService webhookService = APPLICATION.the(WebhookService.class);
+        PassportGrantService passportGrantService = APPLICATION.the(PassportGrantService.class);
+        RouteControlService routeControlService = APPLICATION.the(RouteControlService.class);
+        SignOnService signOnService = APPLICATION.the(SignOnService.class);
         try (TestReceiver receiver = new TestReceiver()) {
             WebhookForm form = new WebhookForm("ERP", receiver.url(), List.of(InstallationRestored.TYPE));
-            asAdmin(() -> webhooks.add(form));
-            asAdmin(() -> webhooks.switchOff(((ManagingWebhooks.Added) webhooks.add(form)).id()));
-            asAdmin(() -> grants.grant("Customs", "AUTHORITY", "", 9));
+            asAdmin(() -> webhookService.add(form));
+            asAdmin(() -> webhookService.switchOff(((WebhookService.Added) webhookService.add(form)).id()));
+            asAdmin(() -> passportGrantService.grant("Customs", "AUTHORITY", "", 9));
             assertThat(asAdmin(() -> APPLICATION
-                            .the(SavingRoutes.class)
+                            .the(RouteService.class)
                             .save("", new RouteForm("Events", "epcis-in", "FOLDER", "", 5, Map.of()))))
-                    .isInstanceOf(SavingRoutes.Saved.class);
+                    .isInstanceOf(RouteService.Saved.class);
             assertThat(asAdmin(() -> APPLICATION
-                            .the(SettingUpSignOn.class)
+                            .the(SignOnSettingsService.class)
                             .connect(new IdentityProvider(
                                     ProviderKind.OTHER,
                                     APPLICATION.the(FakeProvider.class).issuer(),
@@ -132,13 +137,14 @@ class AccessAfterRestoreIT extends RestoreFixture {
 
             APPLICATION.sendWebhooks();
             assertThat(receiver.take()).isEmpty();
-            assertThat(asAdmin(() -> grants.list("", 0))).isEmpty();
-            assertThat(asAdmin(routes::all))
+            assertThat(asAdmin(() -> passportGrantService.list("", 0))).isEmpty();
+            assertThat(asAdmin(routeControlService::all))
                     .singleElement()
                     .matches(route -> route.state().paused());
-            assertThatThrownBy(() -> signOn.begin(brand.id(), "attempt")).isInstanceOf(ProviderFault.class);
+            assertThatThrownBy(() -> signOnService.begin(brand.id(), "attempt"))
+                    .isInstanceOf(IdentityProviderException.class);
 
-            asAdmin(reviewing::confirmAll);
+            asAdmin(restoreReviewService::confirmAll);
 
             APPLICATION.clock().move(OrganisationActivity.LOOK_EACH);
             APPLICATION.upkeep();
@@ -146,39 +152,41 @@ class AccessAfterRestoreIT extends RestoreFixture {
             assertThat(receiver.take())
                     .singleElement()
                     .matches(call -> call.body().contains("\"backupAt\":" + backup.toEpochMilli()));
-            assertThat(asAdmin(() -> grants.list("", 0))).hasSize(1);
-            assertThat(asAdmin(routes::all)).noneMatch(route -> route.state().paused());
-            assertThat(signOn.begin(brand.id(), "attempt")).hasParameter("state");
-            asAdmin(() -> routes.delete(routes.all().getFirst().id()));
+            assertThat(asAdmin(() -> passportGrantService.list("", 0))).hasSize(1);
+            assertThat(asAdmin(routeControlService::all))
+                    .noneMatch(route -> route.state().paused());
+            assertThat(signOnService.begin(brand.id(), "attempt")).hasParameter("state");
+            asAdmin(() -> routeControlService.delete(
+                    routeControlService.all().getFirst().id()));
         }
     }
 
     @Test
     void linksEndAlsoWhenKeysAreKeptAndAnAnnouncedEndGetsItsTimeAgain() throws SQLException {
-        EndingOrganisation ending = APPLICATION.the(EndingOrganisation.class);
+        OrganisationEndService organisationEndService = APPLICATION.the(OrganisationEndService.class);
         SignedIn clerk = colleague("clerk", Role.CLERK);
         String key = key(clerk, "till");
         String invitation = TestPeople.invite(admin, "invited@" + brand.id(), Role.CLERK);
-        String password = ((HelpingWithPasswords.Link) asAdmin(
-                        () -> APPLICATION.the(HelpingWithPasswords.class).helpColleague(clerk.accountId())))
+        String password = ((PasswordResetService.Link) asAdmin(
+                        () -> APPLICATION.the(PasswordResetService.class).helpColleague(clerk.accountId())))
                 .token();
         String codes = linkToCodes();
-        asAdmin(() -> APPLICATION.the(GrantingSupportAccess.class).grant(1));
-        asAdmin(() -> ending.announce(brand.name()));
-        long end = asAdmin(ending::readEnd);
+        asAdmin(() -> APPLICATION.the(SupportGrantService.class).grant(1));
+        asAdmin(() -> organisationEndService.announce(brand.name()));
+        long end = asAdmin(organisationEndService::readEnd);
 
         restore(true, Optional.empty());
 
         assertThat(works(key)).isTrue();
-        assertThat(APPLICATION.the(Invitations.class).look(invitation)).isEmpty();
-        assertThat(APPLICATION.the(PasswordLinks.class).login(password)).isEmpty();
-        assertThat(asAdmin(() -> APPLICATION.the(FetchingCodeExports.class).fetch(codes)))
+        assertThat(APPLICATION.the(InvitationService.class).look(invitation)).isEmpty();
+        assertThat(APPLICATION.the(PasswordLinkService.class).login(password)).isEmpty();
+        assertThat(asAdmin(() -> APPLICATION.the(CodeDownloadService.class).fetch(codes)))
                 .isEmpty();
         assertThat(databases.control(Sql.of(
                         "SELECT ends_at FROM support_grant WHERE organisation_id = ?",
                         brand.id().value())::texts))
                 .isEmpty();
-        assertThat(asAdmin(ending::readEnd)).isGreaterThan(end);
+        assertThat(asAdmin(organisationEndService::readEnd)).isGreaterThan(end);
     }
 
     @Test
@@ -192,12 +200,12 @@ class AccessAfterRestoreIT extends RestoreFixture {
                 + "', 'RECOVERY', '', '', 0, 0, 0)";
         run(List.of(factor.formatted("used"), factor.formatted("unused")));
         List<String> dump = dump(Installed.CONTROL, "account", "api_key", "factor");
-        asAdmin(() -> team.disable(dismissed.accountId()));
-        asAdmin(() -> keys.revokeOwn(keys.own().getFirst().id()));
+        asAdmin(() -> teamService.disable(dismissed.accountId()));
+        asAdmin(() -> apiKeyService.revokeOwn(apiKeyService.own().getFirst().id()));
         APPLICATION.as(
                 careful,
                 () -> APPLICATION
-                        .the(OwnAccount.class)
+                        .the(OwnPasswordService.class)
                         .changePassword(TestPeople.PASSWORD, "a lamp beside seven rivers"));
         run(List.of("DELETE FROM jitracecontrol.factor WHERE id = 'used'"));
 
@@ -215,9 +223,9 @@ class AccessAfterRestoreIT extends RestoreFixture {
     void anOperatorCanHelpAnOrganisationWhoseOnlyAdministratorIsYoungerThanTheBackup(@TempDir Path folder)
             throws Exception {
         SignedIn former = colleague("former", Role.BRAND_ADMIN);
-        APPLICATION.as(former, () -> team.disable(admin.accountId()));
+        APPLICATION.as(former, () -> teamService.disable(admin.accountId()));
         List<String> dump = dump(Installed.CONTROL, "account");
-        APPLICATION.as(brand.anotherPerson(Role.BRAND_ADMIN), () -> team.disable(former.accountId()));
+        APPLICATION.as(brand.anotherPerson(Role.BRAND_ADMIN), () -> teamService.disable(former.accountId()));
 
         assertThat(restoreWithAccessFile(dump, folder))
                 .singleElement()
@@ -225,11 +233,11 @@ class AccessAfterRestoreIT extends RestoreFixture {
                 .contains("former@");
 
         assertThat(signsIn(former)).isFalse();
-        HelpingWithPasswords.Link link = (HelpingWithPasswords.Link) TestOrganisation.operator(APPLICATION)
+        PasswordResetService.Link link = (PasswordResetService.Link) TestOrganisation.operator(APPLICATION)
                 .as(
                         Role.OPERATOR,
-                        () -> APPLICATION.the(HelpingWithPasswords.class).helpLastAdministrator(brand.id()));
-        APPLICATION.the(PasswordLinks.class).choose(link.token(), TestPeople.PASSWORD);
+                        () -> APPLICATION.the(PasswordResetService.class).helpLastAdministrator(brand.id()));
+        APPLICATION.the(PasswordLinkService.class).choose(link.token(), TestPeople.PASSWORD);
         assertThat(signsIn(former)).isTrue();
     }
 
@@ -249,16 +257,18 @@ class AccessAfterRestoreIT extends RestoreFixture {
     }
 
     private String linkToCodes() {
-        FetchingCodeExports fetching = APPLICATION.the(FetchingCodeExports.class);
+        CodeDownloadService codeDownloadService = APPLICATION.the(CodeDownloadService.class);
         String ref = brand.codes(brand.product("Listed"), 1);
-        ExportingCodes.Asked asked = (ExportingCodes.Asked)
-                asAdmin(() -> APPLICATION.the(ExportingCodes.class).askForAll(ref, "csv"));
+        CodeExportService.Asked asked = (CodeExportService.Asked)
+                asAdmin(() -> APPLICATION.the(CodeExportService.class).askForAll(ref, "csv"));
         APPLICATION.as(
                 brand.anotherPerson(Role.BRAND_ADMIN),
-                () -> APPLICATION.the(TwoPersons.class).decide(asked.request().id(), true));
+                () -> APPLICATION
+                        .the(ApprovalService.class)
+                        .decide(asked.request().id(), true));
         APPLICATION.settle();
-        return ((FetchingCodeExports.Linked) asAdmin(
-                        () -> fetching.link(fetching.exports().getFirst().id())))
+        return ((CodeDownloadService.Linked) asAdmin(() -> codeDownloadService.link(
+                        codeDownloadService.exports().getFirst().id())))
                 .token();
     }
 
@@ -268,16 +278,17 @@ class AccessAfterRestoreIT extends RestoreFixture {
 
     private String key(SignedIn of, String label) {
         return APPLICATION
-                .as(of, () -> keys.create(new KeyRequest(label, Set.of(ALL), Duration.ofDays(9))))
+                .as(of, () -> apiKeyService.create(new KeyRequest(label, Set.of(ALL), Duration.ofDays(9))))
                 .orElseThrow();
     }
 
     private static boolean works(String key) {
-        return APPLICATION.the(KeyHolders.class).holder(key).isPresent();
+        return APPLICATION.the(ApiKeyAuthenticator.class).holder(key).isPresent();
     }
 
     private static boolean signsIn(SignedIn who) {
-        Accounts accounts = APPLICATION.the(Accounts.class);
-        return accounts.signIn(accounts.login(who.accountId()), TestPeople.PASSWORD) instanceof Accounts.Welcome;
+        AccountService accountService = APPLICATION.the(AccountService.class);
+        return accountService.signIn(accountService.login(who.accountId()), TestPeople.PASSWORD)
+                instanceof AccountService.Welcome;
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.restore;
 
-import com.jitrace.app.consumer.availability.AnsweringScans;
+import com.jitrace.app.consumer.availability.ScanVerdictService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -29,14 +29,14 @@ abstract class RestoreFixture {
     final TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Restored");
     final SignedIn admin = brand.person(Role.BRAND_ADMIN);
     final Databases databases = APPLICATION.the(Databases.class);
-    final ReviewingRestore reviewing = APPLICATION.the(ReviewingRestore.class);
-    final AnsweringScans scans = APPLICATION.the(AnsweringScans.class);
+    final RestoreReviewService restoreReviewService = APPLICATION.the(RestoreReviewService.class);
+    final ScanVerdictService scanVerdictService = APPLICATION.the(ScanVerdictService.class);
     final Instant backup = APPLICATION.clock().instant();
 
     @AfterEach
     void spareOtherTestsTheNotes() throws SQLException {
         run(List.of("DELETE FROM jitracecontrol.restore_gap"));
-        scans.readRestores();
+        scanVerdictService.readRestores();
     }
 
     void restore(boolean keepKeys, Optional<List<String>> entries, OrganisationId... further) throws SQLException {
@@ -45,7 +45,7 @@ abstract class RestoreFixture {
             new RestoreMark(backup, APPLICATION.clock().instant(), keepKeys, entries, Optional.empty()).store(control);
         }
         APPLICATION
-                .the(FinishingRestore.class)
+                .the(RestoreFinisher.class)
                 .finish(Stream.concat(Stream.of(brand.id()), Stream.of(further)).toList());
     }
 

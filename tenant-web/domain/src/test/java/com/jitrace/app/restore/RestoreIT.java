@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.exchange.route.ManagingRoutes;
+import com.jitrace.app.consumer.verification.VerdictService;
+import com.jitrace.app.exchange.route.RouteControlService;
 import com.jitrace.app.exchange.route.RouteForm;
-import com.jitrace.app.exchange.route.SavingRoutes;
-import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.exchange.route.RouteService;
+import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
@@ -18,7 +18,7 @@ import com.jitrace.app.organisation.tenancy.AdministratorLogin;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.tenancy.StartRefused;
+import com.jitrace.app.organisation.tenancy.StartRefusedException;
 import com.jitrace.app.testing.TestChain;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.testing.TestOrganisation;
@@ -59,14 +59,14 @@ class RestoreIT extends RestoreFixture {
 
     @Test
     void noNameOfAnOutgoingFileIsUsedTwice() throws Exception {
-        ManagingRoutes routes = APPLICATION.the(ManagingRoutes.class);
+        RouteControlService routeControlService = APPLICATION.the(RouteControlService.class);
         asAdmin(() -> APPLICATION
-                .the(SavingRoutes.class)
+                .the(RouteService.class)
                 .save(
                         "",
                         new RouteForm(
                                 "Stock", "tables-out", "FOLDER", "", 5, Map.of("table", "stock", "format", "csv"))));
-        String route = asAdmin(routes::all).getFirst().id();
+        String route = asAdmin(routeControlService::all).getFirst().id();
         brand.codes(brand.product("In stock"), 2);
         List<String> dump = dump(database(brand.id()), "route");
         for (int round = 0; round < 2; round++) {
@@ -79,7 +79,7 @@ class RestoreIT extends RestoreFixture {
         }
 
         assertThat(column("SELECT DISTINCT name FROM route_receipt")).hasSize(2);
-        asAdmin(() -> routes.delete(route));
+        asAdmin(() -> routeControlService.delete(route));
     }
 
     @Test
@@ -105,11 +105,11 @@ class RestoreIT extends RestoreFixture {
         String product = brand.product("Brut");
         String ref = brand.codes(product, 2);
         TestOrganisation shop = TestOrganisation.partner(APPLICATION, "Dismissed", brand);
-        Authorising authorising = APPLICATION.the(Authorising.class);
+        AuthorisationService authorisationService = APPLICATION.the(AuthorisationService.class);
         long now = APPLICATION.clock().millis();
-        asAdmin(() -> authorising.authorise(
+        asAdmin(() -> authorisationService.authorise(
                 shop.party(brand),
-                new Authorising.Scope(
+                new AuthorisationService.Scope(
                         Set.of(Act.SELL),
                         Set.of("*"),
                         Set.of("*"),
@@ -124,7 +124,7 @@ class RestoreIT extends RestoreFixture {
                 recall(new Scope.OfProduct(product)),
                 new Lift(new Scope.OfProduct(product), Optional.empty(), Optional.empty()),
                 recall(new Scope.OfLot("b".repeat(32))),
-                new Revoke(asAdmin(authorising::all).getFirst().id())));
+                new Revoke(asAdmin(authorisationService::all).getFirst().id())));
         Statement receipt = new Receive(Goods.items(ref, Ranges.of(1, 1)), Details.none());
         newer.add(block(shop.party(brand), receipt, receipt));
         newer.add(block("c".repeat(32), receipt));
@@ -133,17 +133,17 @@ class RestoreIT extends RestoreFixture {
         run(List.of(
                 "INSERT INTO jitracecontrol.placement (organisation_id, server) VALUES ('" + unreachable + "', 9)"));
         assertThatThrownBy(() -> restore(false, Optional.of(newer.lines()), unreachable))
-                .isInstanceOf(StartRefused.class);
+                .isInstanceOf(StartRefusedException.class);
         run(List.of("DELETE FROM jitracecontrol.placement WHERE server = 9"));
-        APPLICATION.the(FinishingRestore.class).finish(List.of(brand.id(), shop.id()));
+        APPLICATION.the(RestoreFinisher.class).finish(List.of(brand.id(), shop.id()));
         APPLICATION.settle();
 
         assertThat(recallOf(ref, 0))
                 .hasValueSatisfying(recall -> assertThat(recall.translations()).containsKey(Language.CHINESE.tag()));
         assertThat(recallOf(ref, 1)).isEmpty();
-        assertThat(asAdmin(authorising::all))
+        assertThat(asAdmin(authorisationService::all))
                 .noneMatch(one -> one.lasts(APPLICATION.clock().millis()));
-        assertThat(asAdmin(reviewing::lost))
+        assertThat(asAdmin(restoreReviewService::lost))
                 .extracting(one -> one.state() + " " + one.entries() + " " + one.type() + " " + one.subject())
                 .containsExactly(
                         "REFUSED 1 recall " + "b".repeat(32),
@@ -152,7 +152,7 @@ class RestoreIT extends RestoreFixture {
                         "MISSING 1 recall Brut",
                         "MISSING 1 lift Brut",
                         "MISSING 2 receive " + shop.name());
-        assertThat(shop.as(Role.DISTRIBUTOR, reviewing::lost))
+        assertThat(shop.as(Role.DISTRIBUTOR, restoreReviewService::lost))
                 .extracting(LostRecord::type)
                 .containsExactly("receive");
     }
@@ -197,7 +197,7 @@ class RestoreIT extends RestoreFixture {
 
     private static Optional<Verdict.Recall> recallOf(String ref, int index) {
         return APPLICATION
-                .the(Verifying.class)
+                .the(VerdictService.class)
                 .verify(TestCodes.of(ref).item(index).code().value())
                 .recall();
     }

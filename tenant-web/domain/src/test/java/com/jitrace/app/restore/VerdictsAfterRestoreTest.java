@@ -3,34 +3,34 @@ package com.jitrace.app.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.jitrace.app.consumer.message.SubscribingOwners;
+import com.jitrace.app.consumer.message.OwnerSubscriptionService;
 import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.push.PushIdentity;
 import com.jitrace.app.consumer.push.TestPushService;
-import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
-import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.consumer.verification.State;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.reportpdf.VerdictCaptureService;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.goods.adoption.AdoptingSerials;
+import com.jitrace.app.goods.adoption.SerialAdoptionService;
 import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.code.HiddenCodes;
-import com.jitrace.app.goods.lot.DatingLots;
 import com.jitrace.app.goods.lot.LotForm;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.lot.LotService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.background.WorkKind;
-import com.jitrace.app.restore.NamingLostLots.Form;
+import com.jitrace.app.restore.LostLotNamingService.Form;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.supply.recall.Recalling;
-import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.supply.recall.RecallService;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.release.UnnamedLotQueries;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestChannel;
@@ -80,14 +80,14 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
 
         restoreWithNewerChain(saved);
 
-        assertThat(robbed.item().verdict().state()).isEqualTo(State.STOLEN);
-        assertThat(buyer.item().verdict().owner().map(Owner::key))
+        assertThat(robbed.item().verdict().state()).isEqualTo(VerdictState.STOLEN);
+        assertThat(buyer.item().verdict().owner().map(ItemOwnership::key))
                 .contains(buyer.secret().publicKey().base64());
-        assertThat(scans.look(label).verdict().state()).isEqualTo(State.SOLD);
+        assertThat(scanVerdictService.look(label).verdict().state()).isEqualTo(VerdictState.SOLD);
         assertThat(HiddenCodes.of(TestCodes.of(younger.ref()).item(0))).isEqualTo(hidden);
         assertThat(scanned(known.code(3)).headline()).endsWith("One check is still open.");
         assertThat(notesOn(known.code(3))).singleElement().asString().contains("theft, copies or expiry");
-        asAdmin(reviewing::close);
+        asAdmin(restoreReviewService::close);
         assertThat(scanned(known.code(3)).colour()).isEqualTo("green");
         assertThat(notesOn(label)).first().asString().contains("such as lot, expiry or description");
         assertThat(notesOn(known.code(3))).isEmpty();
@@ -99,7 +99,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
 
     @Test
     void theBrandSeesTheItemsWhoseLotIsLostUntilItNamesTheLotAgain() throws Exception {
-        LostLots lostLots = APPLICATION.the(LostLots.class);
+        LostLotService lostLotService = APPLICATION.the(LostLotService.class);
         released(brand.product("Kept"));
         String product = brand.product("Brut");
         Backup saved = backUp();
@@ -110,10 +110,10 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         APPLICATION.settleAndPublish();
 
         restoreWithNewerChain(saved);
-        asAdmin(reviewing::close);
+        asAdmin(restoreReviewService::close);
 
         assertThat(scanned(goods.code(2)).isGoodNews()).isFalse();
-        assertThat(asAdmin(lostLots::ranges))
+        assertThat(asAdmin(lostLotService::ranges))
                 .extracting(
                         UnnamedLotQueries.Range::ref,
                         UnnamedLotQueries.Range::firstIndex,
@@ -122,7 +122,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
                 .containsExactly(tuple(goods.ref(), 0, 4, false), tuple(recalled.ref(), 0, 4, true));
         assertThat(naming(goods, 2, 2, TestChannel.LOT))
                 .isInstanceOfSatisfying(
-                        Recorded.NotRecorded.class,
+                        RecordingResult.NotRecorded.class,
                         refused -> assertThat(refused.refusals())
                                 .extracting(Refusal::code)
                                 .containsExactly("capture.lot-lost"));
@@ -131,14 +131,14 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         assertThat(scanned(goods.code(2)).headline()).containsIgnoringCase("expir");
         saveLot(product, "");
         assertThat(scanned(goods.code(2)).colour()).isEqualTo("green");
-        assertThat(asAdmin(lostLots::ranges))
+        assertThat(asAdmin(lostLotService::ranges))
                 .extracting(range -> range.firstIndex() + "-" + range.lastIndex())
                 .containsExactly("0-1", "3-4", "0-4");
-        assertThat(asAdmin(lostLots::anyToName)).isTrue();
+        assertThat(asAdmin(lostLotService::anyToName)).isTrue();
         TestChannel.certified(naming(goods, 2, 2, "Corrected"));
         nameLot(goods, 0, 1);
         nameLot(goods, 3, 4);
-        assertThat(asAdmin(lostLots::anyToName)).isFalse();
+        assertThat(asAdmin(lostLotService::anyToName)).isFalse();
     }
 
     @Test
@@ -150,8 +150,8 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         TestChannel.certified(naming(first, 2, 2, "Other"));
         APPLICATION.settleAndPublish();
         restoreWithNewerChain(saved);
-        asAdmin(reviewing::close);
-        List<UnnamedLotQueries.Range> lost = asAdmin(APPLICATION.the(LostLots.class)::ranges);
+        asAdmin(restoreReviewService::close);
+        List<UnnamedLotQueries.Range> lost = asAdmin(APPLICATION.the(LostLotService.class)::ranges);
         String large = lost.getFirst().lotId();
         String other = lost.getLast().lotId();
 
@@ -175,7 +175,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         brand.product("Without");
         Backup saved = backUp();
         asAdmin(() -> APPLICATION
-                .the(AdoptingSerials.class)
+                .the(SerialAdoptionService.class)
                 .adopt(brand.gtin(1), new SerialForm(true, false), List.of("SN-1")));
         APPLICATION.settleAndPublish();
 
@@ -193,7 +193,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         TestChannel goods = released(brand.product("Owned"));
         TestOwner owner = OwnerScenes.registers(goods.code(0));
         restore(true, Optional.empty());
-        scans.readRestores();
+        scanVerdictService.readRestores();
         assertThat(scanned(goods.code(1)).colour())
                 .as("a move to another machine loses nothing")
                 .isEqualTo("green");
@@ -201,20 +201,20 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
             TestPushService.Device phone =
                     service.subscribe(APPLICATION.the(PushIdentity.class).publicKey());
             TestOwner.done(APPLICATION
-                    .the(SubscribingOwners.class)
+                    .the(OwnerSubscriptionService.class)
                     .addPhone(owner.item(), owner.request("push", phone.address()), Language.ENGLISH));
 
             restore(false, Optional.empty());
-            scans.readRestores();
+            scanVerdictService.readRestores();
             do {
                 APPLICATION.deliverEvents();
             } while (APPLICATION.takeTurn(WorkKind.OWNER_MESSAGES));
 
             assertThat(phone.take()).singleElement().asString().contains("reported it stolen, do that again");
             assertThat(notesOn(owner.code())).singleElement().asString().contains("a warning may be missing");
-            assertThat(scanned(goods.code(1)).verdict().state()).isEqualTo(State.OPEN);
+            assertThat(scanned(goods.code(1)).verdict().state()).isEqualTo(VerdictState.OPEN);
             assertThat(APPLICATION
-                            .the(CapturingVerdicts.class)
+                            .the(VerdictCaptureService.class)
                             .fix(Optional.empty(), goods.code(1), CheckLocation.named("DE-HH"), Language.ENGLISH)
                             .seen())
                     .as("a report keeps what the page said")
@@ -245,39 +245,38 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
                                     saved.height(), chain.head().height())))
                     .store(control);
         }
-        APPLICATION.the(FinishingRestore.class).finish(List.of(brand.id()));
-        scans.readRestores();
+        APPLICATION.the(RestoreFinisher.class).finish(List.of(brand.id()));
+        scanVerdictService.readRestores();
     }
 
     private void recallLot(TestChannel goods) {
-        Recalling recalling = APPLICATION.the(Recalling.class);
-        Recalling.Asked asked = (Recalling.Asked) asAdmin(() -> recalling.ask(
-                recalling.named(TestChannel.LOT, Optional.of(goods.product())),
+        RecallService recallService = APPLICATION.the(RecallService.class);
+        RecallService.Asked asked = (RecallService.Asked) asAdmin(() -> recallService.ask(
+                recallService.named(TestChannel.LOT, Optional.of(goods.product())),
                 new RecallNotice("Glass", "Bring it back")));
         APPLICATION.as(
                 brand.anotherPerson(Role.BRAND_ADMIN),
-                () -> APPLICATION.the(TwoPersons.class).decide(asked.approvalId(), true));
+                () -> APPLICATION.the(ApprovalService.class).decide(asked.approvalId(), true));
     }
 
     private void nameLot(TestChannel goods, int first, int last) {
         TestChannel.certified(naming(goods, first, last, TestChannel.LOT));
     }
 
-    private Recorded naming(TestChannel goods, int first, int last, String lot) {
-        return asAdmin(
-                () -> APPLICATION.the(RecordingMovements.class).record(new NameLot(goods.items(first, last), lot)));
+    private RecordingResult naming(TestChannel goods, int first, int last, String lot) {
+        return asAdmin(() -> APPLICATION.the(MovementService.class).record(new NameLot(goods.items(first, last), lot)));
     }
 
     private List<String> faultsOfNaming(String lostLot, Form form) {
         List<FieldFault> faults =
-                asAdmin(() -> APPLICATION.the(NamingLostLots.class).name(lostLot, form));
+                asAdmin(() -> APPLICATION.the(LostLotNamingService.class).name(lostLot, form));
         APPLICATION.settle();
         return faults.stream().map(FieldFault::code).toList();
     }
 
     private void saveLot(String product, String expires) {
         asAdmin(() -> APPLICATION
-                .the(DatingLots.class)
+                .the(LotService.class)
                 .save(new LotForm(product, TestChannel.LOT, Map.of(LotForm.EXPIRES, expires))));
         APPLICATION.settle();
     }
@@ -285,30 +284,31 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
     private TestChannel released(String product) {
         TestChannel goods = new TestChannel(brand, brand, product, brand.codes(product, 5));
         TestChannel.certified(asAdmin(() -> APPLICATION
-                .the(RecordingMovements.class)
+                .the(MovementService.class)
                 .record(new ReleaseGoods(goods.items(0, 4), TestChannel.LOT, Optional.of(TestChannel.HAMBURG)))));
         return goods;
     }
 
     private void sell(TestChannel goods, int index) {
         assertThat(asAdmin(() -> APPLICATION
-                        .the(RecordingMovements.class)
+                        .the(MovementService.class)
                         .record(new SellGoods(goods.items(index, index), TestChannel.HAMBURG))))
-                .isInstanceOf(Recorded.Waiting.class);
+                .isInstanceOf(RecordingResult.Waiting.class);
     }
 
-    private Wording scanned(String code) {
+    private VerdictWording scanned(String code) {
         return scanned(Optional.empty(), code);
     }
 
-    private Wording scanned(Optional<String> gtin, String code) {
-        return new Wording(
-                scans.check(gtin, code, CheckLocation.named("DE-HH"), Visit.of("GET", "192.0.2.1", header -> null)),
+    private VerdictWording scanned(Optional<String> gtin, String code) {
+        return new VerdictWording(
+                scanVerdictService.check(
+                        gtin, code, CheckLocation.named("DE-HH"), PageVisit.of("GET", "192.0.2.1", header -> null)),
                 Texts.in(Language.ENGLISH));
     }
 
     private List<String> notesOn(String code) {
-        return new Wording(scans.look(code).verdict(), Texts.in(Language.ENGLISH)).notes();
+        return new VerdictWording(scanVerdictService.look(code).verdict(), Texts.in(Language.ENGLISH)).notes();
     }
 
     private List<String> dumpOfRows() throws IOException, SQLException {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class BinaryWorkbookTest {
     private static final TableKind KIND =
-            TableKind.of(100, List.of(FileField.of("lot", Header.LOT), FileField.of("made", Header.MADE)));
+            TableKind.of(100, List.of(FileField.of("lot", ColumnHeader.LOT), FileField.of("made", ColumnHeader.MADE)));
 
     private static byte[] workbook() throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
@@ -55,7 +55,7 @@ class BinaryWorkbookTest {
     }
 
     @Test
-    void itIsReadLikeANewerOne() throws IOException, UnreadableTable {
+    void itIsReadLikeANewerOne() throws IOException, UnreadableTableException {
         Table table = KIND.read(workbook());
 
         assertThat(table.rows())
@@ -88,7 +88,7 @@ class BinaryWorkbookTest {
             random.ints(3, 8, whole.length).forEach(at -> damaged[at] = (byte) random.nextInt());
             try {
                 outcomes.add(KIND.read(damaged).text().isEmpty() ? "nothing" : "read");
-            } catch (UnreadableTable refused) {
+            } catch (UnreadableTableException refused) {
                 outcomes.add(refused.fault().code());
             }
         }

@@ -36,7 +36,7 @@ class CsvLineTest {
     }
 
     @Test
-    void aTextIsImportedAsItWasBeforeItsExport() throws UnreadableTable {
+    void aTextIsImportedAsItWasBeforeItsExport() throws UnreadableTableException {
         for (String text : texts().map(inner -> "x" + inner + "x").toList()) {
             String file = CsvLine.of(List.of("code", "words")) + CsvLine.of(List.of("K1", text));
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DocumentHeadsTest {
-    private static final TableKind KIND = TableKind.of(10, List.of(FileField.of("code", Header.CODE)));
+    private static final TableKind KIND = TableKind.of(10, List.of(FileField.of("code", ColumnHeader.CODE)));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -19,7 +19,7 @@ class DocumentHeadsTest {
             code,单据编号,客户 A,, B,D1,North C,,                       | C,,
             code,despatch,order A,D1,P1 B,,                            | B,,
             """)
-    void aRowGetsTheHeadOfItsDocumentOnlyInAListOfDocuments(String lines, String last) throws UnreadableTable {
+    void aRowGetsTheHeadOfItsDocumentOnlyInAListOfDocuments(String lines, String last) throws UnreadableTableException {
         Table table = KIND.read(lines.replace(' ', '\n').getBytes(StandardCharsets.UTF_8));
 
         assertThat(String.join(",", table.rows().getLast())).isEqualTo(last);

@@ -9,8 +9,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReportRowsTest {
-    private static final TableKind KIND =
-            TableKind.of(100, List.of(FileField.of("name", Header.NAME), FileField.of("city", Header.CITY)));
+    private static final TableKind KIND = TableKind.of(
+            100, List.of(FileField.of("name", ColumnHeader.NAME), FileField.of("city", ColumnHeader.CITY)));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -30,7 +30,7 @@ class ReportRowsTest {
             总统店,上海,1             | true
             Note: new,Hamburg,1      | true
             """)
-    void aRowAmongTheDataIsKeptUnlessItBelongsToTheReport(String row, boolean kept) throws UnreadableTable {
+    void aRowAmongTheDataIsKeptUnlessItBelongsToTheReport(String row, boolean kept) throws UnreadableTableException {
         Table table =
                 KIND.read(("Shops in May,,\nname,city,staff\nA,Bonn,1\n" + row + "\nB,Köln,1\nTotal,,2\nChecked: Li,,")
                         .getBytes(StandardCharsets.UTF_8));
@@ -40,7 +40,7 @@ class ReportRowsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"----,----,-----", "-,,-"})
-    void aLineBelowTheHeaderIsLeftOut(String line) throws UnreadableTable {
+    void aLineBelowTheHeaderIsLeftOut(String line) throws UnreadableTableException {
         Table table = KIND.read(("name,city,staff\n" + line + "\nA,Bonn,1").getBytes(StandardCharsets.UTF_8));
 
         assertThat(table.lines()).containsExactly(3);

@@ -22,7 +22,7 @@ class SpreadsheetTest {
     private static final String COMPUTE = "<calcPr fullCalcOnLoad='1'/>";
 
     @Test
-    void hiddenRowsAreLeftOutWithANote() throws UnreadableTable {
+    void hiddenRowsAreLeftOutWithANote() throws UnreadableTableException {
         Table table = KIND.read(workbook(
                 row("", "K1") + row("hidden='1'", "K2") + row("hidden='true'", "K3") + row("hidden='0'", "K4"),
                 "",
@@ -34,7 +34,7 @@ class SpreadsheetTest {
     }
 
     @Test
-    void aMergedCellCountsForEachOfItsRowsAlsoWhenItsFirstIsHidden() throws UnreadableTable {
+    void aMergedCellCountsForEachOfItsRowsAlsoWhenItsFirstIsHidden() throws UnreadableTableException {
         String rows = row("hidden='1'", "K1", "L1")
                 + row("", "K2")
                 + row("", "K3")
@@ -49,7 +49,7 @@ class SpreadsheetTest {
     }
 
     @Test
-    void aFormulaThatNobodyComputedIsRefusedWhereItIsUsed() throws UnreadableTable {
+    void aFormulaThatNobodyComputedIsRefusedWhereItIsUsed() throws UnreadableTableException {
         for (String cell : List.of(
                 "<c><f>1+1</f></c>",
                 "<c><f>1+1</f><v/></c>",
@@ -63,7 +63,7 @@ class SpreadsheetTest {
     }
 
     @Test
-    void storedResultsAreValues() throws UnreadableTable {
+    void storedResultsAreValues() throws UnreadableTableException {
         assertThat(lot("<c><f>1-1</f><v>0</v></c>", "")).isEqualTo("0");
         assertThat(lot("<c><f>1+1</f><v>2</v></c>", COMPUTE)).isEqualTo("2");
         assertThat(lot("<c><v>0</v></c>", COMPUTE)).isEqualTo("0");
@@ -73,7 +73,7 @@ class SpreadsheetTest {
 
     /** Apache POI's streaming writer leaves sizes behind each entry that a reader of streams takes for 0. */
     @Test
-    void theSizesOfEntriesAreTakenFromTheDirectory() throws UnreadableTable {
+    void theSizesOfEntriesAreTakenFromTheDirectory() throws UnreadableTableException {
         ByteBuffer file = ByteBuffer.wrap(workbook(row("", "K1", "L1"), "", "")).order(ByteOrder.LITTLE_ENDIAN);
         places(file, 0x08074b50).forEach(descriptor -> file.putInt(descriptor + 12, 0));
 
@@ -97,7 +97,7 @@ class SpreadsheetTest {
         return places;
     }
 
-    private static String lot(String cell, String calculation) throws UnreadableTable {
+    private static String lot(String cell, String calculation) throws UnreadableTableException {
         return KIND.read(workbook("<row>" + text("K1") + cell + "</row>", "", calculation))
                 .rows()
                 .getFirst()

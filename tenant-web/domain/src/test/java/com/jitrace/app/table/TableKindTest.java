@@ -22,7 +22,7 @@ class TableKindTest {
             new TableKind(1 << 20, 100, 10, Set.of("code", "name")::contains, cell -> cell.matches("K[0-9]"));
 
     @Test
-    void aTableIsTheSameHoweverItWasSavedAndKeepsItsRowNumbers() throws UnreadableTable {
+    void aTableIsTheSameHoweverItWasSavedAndKeepsItsRowNumbers() throws UnreadableTableException {
         for (String saved : List.of(
                 "UTF-8:Łódź 上海",
                 "UTF-16:Köln",
@@ -103,7 +103,7 @@ class TableKindTest {
                 "<c t='s'><v>0</v></c>|shared",
                 "<c t='inlineStr'><is> <r><t>東</t></r> <r><t><![CDATA[京]]></t></r><rPh><t>x</t></rPh></is></c>|東京"
             })
-    void eachKindOfCellGivesItsValue(String cell, String shown) throws UnreadableTable {
+    void eachKindOfCellGivesItsValue(String cell, String shown) throws UnreadableTableException {
         assertThat(KIND.read(workbook("", cell)).rows()).containsExactly(List.of("K1", shown));
     }
 
@@ -127,7 +127,7 @@ class TableKindTest {
         "4.006381000017E+12,4006381000017",
         "3.95060005351237E+17,3.95060005351237E+17"
     })
-    void scientificNotationIsWrittenOutOnlyIfNoDigitIsLost(String cell, String read) throws UnreadableTable {
+    void scientificNotationIsWrittenOutOnlyIfNoDigitIsLost(String cell, String read) throws UnreadableTableException {
         assertThat(KIND.read(("code,name\nK1," + cell).getBytes(StandardCharsets.UTF_8))
                         .cells(1))
                 .containsExactly(read);
@@ -149,7 +149,7 @@ class TableKindTest {
     }
 
     @Test
-    void aRowWithManyTextsKeepsEachInItsColumn() throws UnreadableTable {
+    void aRowWithManyTextsKeepsEachInItsColumn() throws UnreadableTableException {
         Table table = KIND.read("code,name,a,b,c,d,\nK1,酒,,xy,1,2\nK2,酒,z,xy,1,,".getBytes(StandardCharsets.UTF_8));
 
         assertThat(table.rows())
@@ -186,7 +186,7 @@ class TableKindTest {
             try {
                 Table table = KIND.read(file);
                 assertThat(Table.parse(table.text())).isEqualTo(table);
-            } catch (UnreadableTable e) {
+            } catch (UnreadableTableException e) {
                 assertThat(e.fault().in(Texts.in(Language.ENGLISH)))
                         .doesNotStartWith("table.")
                         .doesNotContain("{");

@@ -1,19 +1,19 @@
 package com.jitrace.app.testing;
 
-import com.jitrace.app.consumer.scananalysis.CountingChecks;
+import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.background.BackgroundWork;
 import com.jitrace.app.organisation.background.NextTurn;
-import com.jitrace.app.organisation.background.Turn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
+import com.jitrace.app.organisation.background.WorkTurn;
+import com.jitrace.app.organisation.tenancy.DatabaseProvisioner;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
+import com.jitrace.app.organisation.tenancy.DatabaseUpgrader;
 import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.organisation.tenancy.Provisioning;
-import com.jitrace.app.organisation.tenancy.UpgradingDatabases;
-import com.jitrace.app.organisation.upkeep.DueOrganisations;
+import com.jitrace.app.organisation.upkeep.DueOrganisationWorker;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.launcher.database.Access;
@@ -78,8 +78,8 @@ public final class TestApplication {
                 .addExtension(new Logins(database.servers()))
                 .addServices(Units.on(database))
                 .initialize();
-        the(Provisioning.class).provisionControl();
-        the(UpgradingDatabases.class).begin();
+        the(DatabaseProvisioner.class).provisionControl();
+        the(DatabaseUpgrader.class).begin();
     }
 
     /** The only instance in this process. */
@@ -103,7 +103,7 @@ public final class TestApplication {
 
     /** Otherwise {@link #settle()} would look into the outbox of each organisation of each earlier test. The operators stay. */
     void leaveOrganisations() {
-        the(Organisations.class).all().stream()
+        the(OrganisationDirectory.class).all().stream()
                 .filter(one -> one.kind() != Organisation.Kind.OPERATOR && !shared.contains(one.id()))
                 .forEach(one -> left.add(one.id()));
     }
@@ -135,15 +135,15 @@ public final class TestApplication {
 
     /** Drops what a restart would drop: the keys of batches, and the positions of read models. */
     public void forgetCaches() throws ClassNotFoundException {
-        for (String bean : List.of("goods.code.KnownBatches", "sync.projection.ReadModelFollower")) {
+        for (String bean : List.of("goods.code.BatchCache", "sync.projection.ReadModelFollower")) {
             beans.destroy(the(Class.forName("com.jitrace.app." + bean)));
         }
     }
 
     /** Loads what this node needs to warn without a database. The turn's own clock stands still, so it loads all that are due. */
     public void loadWarnings() throws ClassNotFoundException, InterruptedException {
-        ((BackgroundWork) the(Class.forName("com.jitrace.app.consumer.availability.LoadingWarnings")))
-                .takeTurn(new Turn(WorkRunner.INSTALLATION, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)));
+        ((BackgroundWork) the(Class.forName("com.jitrace.app.consumer.availability.WarningLoadWorker")))
+                .takeTurn(new WorkTurn(WorkRunner.INSTALLATION, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)));
     }
 
     public ManualClock clock() {
@@ -219,7 +219,7 @@ public final class TestApplication {
         for (int round = 0; round < ROUNDS_MAX; round++) {
             boolean moving = work();
             moving |= deliverEvents();
-            for (Organisation organisation : the(Organisations.class).all()) {
+            for (Organisation organisation : the(OrganisationDirectory.class).all()) {
                 moving |=
                         isPresent(organisation.id()) && the(OutboxSender.class).round(organisation.id());
             }
@@ -238,7 +238,7 @@ public final class TestApplication {
     /** Runs the chores that are due, and returns the organisations that were looked at. */
     public List<OrganisationId> upkeep() {
         List<OrganisationId> all = new ArrayList<>();
-        while (all.addAll(the(DueOrganisations.class).wakeSome())) {
+        while (all.addAll(the(DueOrganisationWorker.class).wakeSome())) {
             while (takeTurn(WorkKind.CHORES)) {
                 // the next one
             }
@@ -251,7 +251,7 @@ public final class TestApplication {
     public boolean deliverEvents() {
         try {
             boolean any = false;
-            while (the(CountingChecks.class).writeNext(0) || takeTurn(WorkKind.EVENTS)) {
+            while (the(CheckCountWorker.class).writeNext(0) || takeTurn(WorkKind.EVENTS)) {
                 any = true;
             }
             return any;

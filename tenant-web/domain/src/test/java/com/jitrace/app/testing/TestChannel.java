@@ -2,15 +2,15 @@ package com.jitrace.app.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.chain.entry.Act;
 import java.time.Duration;
@@ -25,7 +25,7 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
     public static final String LOT = "L-224";
 
     private static final TestApplication APPLICATION = TestApplication.running();
-    private static final RecordingMovements MOVEMENTS = APPLICATION.the(RecordingMovements.class);
+    private static final MovementService MOVEMENTS = APPLICATION.the(MovementService.class);
     private static final TestOrganisation BRAND =
             TestOrganisation.brand(APPLICATION, "Estate").shared();
     private static final TestOrganisation SHOP = authorised("Merchant").shared();
@@ -41,10 +41,10 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
         brand.as(
                 Role.BRAND_ADMIN,
                 () -> APPLICATION
-                        .the(Authorising.class)
+                        .the(AuthorisationService.class)
                         .authorise(
                                 partner.party(brand),
-                                new Authorising.Scope(
+                                new AuthorisationService.Scope(
                                         Set.of(Act.RECEIVE, Act.SHIP, Act.SELL, Act.RETURN, Act.CORRECT),
                                         Set.of("*"),
                                         Set.of("*"),
@@ -105,8 +105,8 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
         certified(asShop(() -> MOVEMENTS.record(new SellGoods(items, HAMBURG))));
     }
 
-    public static void certified(Recorded recorded) {
-        assertThat(recorded).isInstanceOf(Recorded.Waiting.class);
+    public static void certified(RecordingResult recorded) {
+        assertThat(recorded).isInstanceOf(RecordingResult.Waiting.class);
         APPLICATION.settle();
     }
 }

@@ -1,21 +1,21 @@
 package com.jitrace.app.testing;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.DescribingProducts;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductForm;
-import com.jitrace.app.goods.code.OrderingCodes;
-import com.jitrace.app.governance.Admission;
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.ClosingOrganisations;
+import com.jitrace.app.goods.catalogue.ProductService;
+import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.governance.AdmissionService;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.OrganisationCloser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.TestAccounts;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Newcomer;
+import com.jitrace.app.organisation.tenancy.NewBrand;
 import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.time.Duration;
@@ -54,13 +54,13 @@ public final class TestOrganisation {
     public static TestOrganisation brand(TestApplication application, String name, long codes, Duration licensedFor) {
         int number = NUMBERS.incrementAndGet();
         String unique = name + " " + number;
-        Admission admission = application.the(Admission.class);
+        AdmissionService admissionService = application.the(AdmissionService.class);
         operator(application).as(Role.OPERATOR, () -> {
             long now = application.clock().millis();
-            return admission.proposeBrand(
-                    new Newcomer(unique, "brand" + number + ".example", "9506" + number, "DNS", now),
-                    new Admission.First("", "", ""),
-                    new Admission.Grant(codes, now + licensedFor.toMillis()));
+            return admissionService.proposeBrand(
+                    new NewBrand(unique, "brand" + number + ".example", "9506" + number, "DNS", now),
+                    new AdmissionService.First("", "", ""),
+                    new AdmissionService.Grant(codes, now + licensedFor.toMillis()));
         });
         application.settle();
         return named(application, unique);
@@ -68,17 +68,18 @@ public final class TestOrganisation {
 
     public static TestOrganisation named(TestApplication application, String name) {
         return new TestOrganisation(
-                application, application.the(Organisations.class).named(name).orElseThrow());
+                application,
+                application.the(OrganisationDirectory.class).named(name).orElseThrow());
     }
 
     /** Creates a distributor and supplier of these brands, which let it read codes in EPCIS but have not authorised it yet. */
     public static TestOrganisation partner(TestApplication application, String name, TestOrganisation... brands) {
         Organisation organisation = application
-                .the(Organisations.class)
+                .the(OrganisationDirectory.class)
                 .register(Organisation.Kind.PARTNER, name + " " + NUMBERS.incrementAndGet(), null, "");
-        Admission admission = application.the(Admission.class);
+        AdmissionService admissionService = application.the(AdmissionService.class);
         for (TestOrganisation brand : brands) {
-            operator(application).as(Role.OPERATOR, () -> admission.admitPartner(brand.id, organisation.id()));
+            operator(application).as(Role.OPERATOR, () -> admissionService.admitPartner(brand.id, organisation.id()));
         }
         application.settle();
         TestOrganisation partner = new TestOrganisation(application, organisation);
@@ -96,7 +97,9 @@ public final class TestOrganisation {
     public static TestOrganisation operator(TestApplication application) {
         return new TestOrganisation(
                 application,
-                application.the(Organisations.class).register(Organisation.Kind.OPERATOR, "Test operator", null, ""));
+                application
+                        .the(OrganisationDirectory.class)
+                        .register(Organisation.Kind.OPERATOR, "Test operator", null, ""));
     }
 
     /** Lets later test classes use it too. */
@@ -116,7 +119,7 @@ public final class TestOrganisation {
     /** Its party id on the chain for that brand. */
     public String party(TestOrganisation brand) {
         return application
-                .the(Organisations.class)
+                .the(OrganisationDirectory.class)
                 .findParty(id, brand.id, PartyScope.ANY)
                 .orElseThrow()
                 .id();
@@ -138,12 +141,12 @@ public final class TestOrganisation {
         List<String> none = List.of();
         ProductForm form =
                 new ProductForm(gtin, productName, "", Map.of(), none, none, List.of(), List.of(), List.of());
-        DescribingProducts describing = application.the(DescribingProducts.class);
-        if (!(as(Role.BRAND_ADMIN, () -> describing.take(form)) instanceof DescribingProducts.Described)) {
+        ProductService productService = application.the(ProductService.class);
+        if (!(as(Role.BRAND_ADMIN, () -> productService.take(form)) instanceof ProductService.Described)) {
             throw new IllegalStateException(productName + " was not described");
         }
         application.settle();
-        return application.the(Catalogue.class).all(id).stream()
+        return application.the(ProductCatalogue.class).all(id).stream()
                 .filter(product -> product.gtin().equals(gtin))
                 .findFirst()
                 .orElseThrow()
@@ -152,8 +155,9 @@ public final class TestOrganisation {
 
     /** Orders codes for a product and returns their certified batch. */
     public String codes(String product, int count) {
-        OrderingCodes ordering = application.the(OrderingCodes.class);
-        if (!(as(Role.BRAND_ADMIN, () -> ordering.order(product, count)) instanceof OrderingCodes.Ordered ordered)) {
+        CodeOrderService codeOrderService = application.the(CodeOrderService.class);
+        if (!(as(Role.BRAND_ADMIN, () -> codeOrderService.order(product, count))
+                instanceof CodeOrderService.Ordered ordered)) {
             throw new IllegalStateException("the codes were not ordered");
         }
         application.settle();
@@ -171,9 +175,9 @@ public final class TestOrganisation {
     }
 
     private SignedIn open(String login, Role role) {
-        Accounts accounts = application.the(Accounts.class);
-        TestAccounts.open(accounts, id, login, role + " of " + name, role);
-        return accounts.byLogin(login).orElseThrow();
+        AccountService accountService = application.the(AccountService.class);
+        TestAccounts.open(accountService, id, login, role + " of " + name, role);
+        return accountService.byLogin(login).orElseThrow();
     }
 
     /** Runs work like a request of this organisation's user with this role. */
@@ -188,6 +192,6 @@ public final class TestOrganisation {
                     .execute(session);
             return true;
         });
-        application.the(ClosingOrganisations.class).round();
+        application.the(OrganisationCloser.class).round();
     }
 }

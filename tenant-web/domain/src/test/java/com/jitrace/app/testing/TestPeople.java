@@ -1,12 +1,12 @@
 package com.jitrace.app.testing;
 
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.Invitations;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.notification.Notifications;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import java.util.List;
 import java.util.Set;
 
@@ -18,24 +18,24 @@ public final class TestPeople {
     private TestPeople() {}
 
     public static String invite(SignedIn by, String login, Role role) {
-        return ((Team.Invited)
-                        APPLICATION.as(by, () -> APPLICATION.the(Team.class).invite(login, login, Set.of(role))))
+        return ((TeamService.Invited) APPLICATION.as(
+                        by, () -> APPLICATION.the(TeamService.class).invite(login, login, Set.of(role))))
                 .token();
     }
 
     public static SignedIn join(String token) {
-        Invitations.Joined joined =
-                (Invitations.Joined) APPLICATION.the(Invitations.class).accept(token, PASSWORD);
-        return APPLICATION.the(Accounts.class).byLogin(joined.login()).orElseThrow();
+        InvitationService.Joined joined = (InvitationService.Joined)
+                APPLICATION.the(InvitationService.class).accept(token, PASSWORD);
+        return APPLICATION.the(AccountService.class).byLogin(joined.login()).orElseThrow();
     }
 
     public static SignedIn colleague(SignedIn of, String login, Role role) {
         return join(invite(of, login, role));
     }
 
-    public static Accounts.SignIn signInFrom(String address, String login, String password) {
-        try (Caller.Visit visit = new Caller(address).enter()) {
-            return APPLICATION.the(Accounts.class).signIn(login, password);
+    public static AccountService.SignIn signInFrom(String address, String login, String password) {
+        try (RequestOrigin.Visit visit = new RequestOrigin(address).enter()) {
+            return APPLICATION.the(AccountService.class).signIn(login, password);
         }
     }
 

@@ -6,7 +6,7 @@ import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.extension.editing.RuleSetNoteTask;
 import com.jitrace.app.extension.editing.RuleSetPublicationService;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import java.nio.charset.StandardCharsets;
 
 /** Puts a brand's pack file in force as its administrator would. */
@@ -21,13 +21,13 @@ public final class TestRules {
                         () -> application
                                 .the(RuleSetDraftService.class)
                                 .importFile(json.getBytes(StandardCharsets.UTF_8))))
-                .isInstanceOf(ListOutcome.Stored.class);
+                .isInstanceOf(SaveResult.Stored.class);
         RuleSetPublicationService publication = application.the(RuleSetPublicationService.class);
         if (application.as(administrator, publication::startDryRun).isEmpty()) {
             return;
         }
         application.settleAndPublish();
-        assertThat(application.as(administrator, publication::publish)).isInstanceOf(ListOutcome.Stored.class);
+        assertThat(application.as(administrator, publication::publish)).isInstanceOf(SaveResult.Stored.class);
         application.settleAndPublish();
         application.the(RuleSetNoteTask.class).run(administrator.organisation());
     }

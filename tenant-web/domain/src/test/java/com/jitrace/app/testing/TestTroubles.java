@@ -3,13 +3,13 @@ package com.jitrace.app.testing;
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.consumer.report.Answered;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
-import com.jitrace.app.consumer.report.Reporting;
-import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.report.ReportedVerdict;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -40,9 +40,9 @@ public record TestTroubles(TestChannel channel) {
     public long copied(int index) {
         String code = channel.code(index);
         for (int i = 0; i < 15; i++) {
-            Visit phone = new Visit(
+            PageVisit phone = new PageVisit(
                     "2001:db8:" + Integer.toHexString(SUBNETS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
-            APPLICATION.the(Verifying.class).check(Optional.empty(), code, CheckLocation.named("DE-HH"), phone);
+            APPLICATION.the(VerdictService.class).check(Optional.empty(), code, CheckLocation.named("DE-HH"), phone);
         }
         return alerts(AlertKind.COPY).getLast().id();
     }
@@ -50,13 +50,13 @@ public record TestTroubles(TestChannel channel) {
     /** Reports an item, and leaves a contact. */
     public ProblemReport report(int index, ReportKind kind, String details) {
         ProblemReport.Subject subject = new ProblemReport.Subject("", channel.code(index), "OPEN");
-        Reporting reporting = APPLICATION.the(Reporting.class);
+        ProblemReportService problemReportService = APPLICATION.the(ProblemReportService.class);
         ReportWords words = new ReportWords(kind, details, "Cheap Bottles", "CN-BJ", "");
-        String token = ((Reporting.Reported)
-                        reporting.report(subject, words, List.of(), new Answered("en", "{}", new byte[0])))
+        String token = ((ProblemReportService.Reported) problemReportService.report(
+                        subject, words, List.of(), new ReportedVerdict("en", "{}", new byte[0])))
                 .token();
-        reporting.reach(subject, token, "anna@example.org");
-        return reporting.find(subject, token).orElseThrow();
+        problemReportService.reach(subject, token, "anna@example.org");
+        return problemReportService.find(subject, token).orElseThrow();
     }
 
     /** The product's alerts of a kind, open or not, oldest first. */

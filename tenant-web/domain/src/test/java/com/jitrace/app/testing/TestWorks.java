@@ -3,31 +3,31 @@ package com.jitrace.app.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.packing.PackingIntoCases;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.packing.CasePackingService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.GateRequest;
-import com.jitrace.app.supply.gate.Sampling;
-import com.jitrace.app.supply.part.Allotting;
+import com.jitrace.app.supply.gate.SamplingPlan;
+import com.jitrace.app.supply.part.AllotmentService;
 import com.jitrace.app.supply.part.CaseLabel;
-import com.jitrace.app.supply.part.DrawingCodes;
-import com.jitrace.app.supply.part.LabellingCases;
-import com.jitrace.app.supply.part.PackingParts;
-import com.jitrace.app.supply.part.Specifying;
-import com.jitrace.app.supply.part.Tracing;
-import com.jitrace.app.supply.receiving.OpeningGates;
-import com.jitrace.app.supply.receiving.ScanningParts;
-import com.jitrace.app.supply.registration.RegisteringParts;
+import com.jitrace.app.supply.part.CaseLabelService;
+import com.jitrace.app.supply.part.CodeDrawService;
+import com.jitrace.app.supply.part.PartPackingService;
+import com.jitrace.app.supply.part.SpecificationService;
+import com.jitrace.app.supply.part.TracingMode;
+import com.jitrace.app.supply.receiving.GateScanService;
+import com.jitrace.app.supply.receiving.ReceivingGateService;
+import com.jitrace.app.supply.registration.PartRegistrationService;
 import com.jitrace.app.supply.specification.Characteristic;
-import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationText;
 import com.jitrace.chain.entry.Act;
@@ -65,21 +65,26 @@ public final class TestWorks {
         List<Characteristic> wanted = ((SpecificationText.Read)
                         SpecificationText.read("thickness; 2,50; -0,05; +0,05; mm; confidential"))
                 .characteristics();
-        admin(Specifying.class, it -> it.specify(seal, Tracing.LOT, new Specification(wanted, List.of())));
+        admin(
+                SpecificationService.class,
+                specificationService ->
+                        specificationService.specify(seal, TracingMode.LOT, new Specification(wanted, List.of())));
         long now = application.clock().millis();
         admin(
-                Authorising.class,
-                it -> it.authorise(
+                AuthorisationService.class,
+                authorisationService -> authorisationService.authorise(
                         supplierParty,
-                        new Authorising.Scope(
+                        new AuthorisationService.Scope(
                                 Set.of(Act.COMMISSION, Act.PACK, Act.SHIP, Act.RECEIVE),
                                 Set.of(seal),
                                 Set.of(area),
                                 now,
                                 now + Duration.ofDays(300).toMillis())));
         application.settle();
-        admin(Allotting.class, it -> it.grant(supplierParty, seal, seals));
-        ref = ((DrawingCodes.Drawn) supplier(DrawingCodes.class, it -> it.draw(supplierParty, seal, seals))).ref();
+        admin(AllotmentService.class, allotmentService -> allotmentService.grant(supplierParty, seal, seals));
+        ref = ((CodeDrawService.Drawn) supplier(
+                        CodeDrawService.class, codeDrawService -> codeDrawService.draw(supplierParty, seal, seals)))
+                .ref();
         application.settle();
         codes = codes(ref, seals);
     }
@@ -112,28 +117,30 @@ public final class TestWorks {
         return codes.get(index);
     }
 
-    public static Measured thickness(String value) {
-        return new Measured(Map.of("thickness", new Measured.Value(value, "mm")));
+    public static MeasuredValues thickness(String value) {
+        return new MeasuredValues(Map.of("thickness", new MeasuredValues.Value(value, "mm")));
     }
 
     public void register(int first, int last, String lot, String thickness) {
-        RegisteringParts.Outcome outcome = supplier(
-                RegisteringParts.class,
-                it -> it.register(
-                        new RegisteringParts.Made(code(first), last - first + 1, "", lot, "", thickness(thickness)),
+        PartRegistrationService.Outcome outcome = supplier(
+                PartRegistrationService.class,
+                partRegistrationService -> partRegistrationService.register(
+                        new PartRegistrationService.Made(
+                                code(first), last - first + 1, "", lot, "", thickness(thickness)),
                         PLACE,
                         true));
-        assertThat(outcome).isInstanceOf(RegisteringParts.Registered.class);
+        assertThat(outcome).isInstanceOf(PartRegistrationService.Registered.class);
     }
 
     /** Returns the numbers on the labels. */
     public List<String> pack(int first, int last, int each) {
         settle();
-        PackingIntoCases.Outcome packed =
-                supplier(PackingParts.class, it -> it.pack(new Selection.Range(ref, first, last), each, PLACE));
-        assertThat(packed).isInstanceOf(PackingIntoCases.Packed.class);
+        CasePackingService.Outcome packed = supplier(
+                PartPackingService.class,
+                partPackingService -> partPackingService.pack(new Selection.Range(ref, first, last), each, PLACE));
+        assertThat(packed).isInstanceOf(CasePackingService.Packed.class);
         settle();
-        return supplier(LabellingCases.class, LabellingCases::cases).stream()
+        return supplier(CaseLabelService.class, CaseLabelService::cases).stream()
                 .map(CaseLabel::number)
                 .toList();
     }
@@ -141,12 +148,13 @@ public final class TestWorks {
     public void ship(int first, int last) {
         settle();
         recorded(supplier(
-                RecordingMovements.class,
-                it -> it.record(new ShipGoods(new Selection.Range(ref, first, last), makerParty, PLACE))));
+                MovementService.class,
+                movementService -> movementService.record(
+                        new ShipGoods(new Selection.Range(ref, first, last), makerParty, PLACE))));
     }
 
-    public void recorded(Recorded recorded) {
-        assertThat(recorded).isInstanceOf(Recorded.Waiting.class);
+    public void recorded(RecordingResult recorded) {
+        assertThat(recorded).isInstanceOf(RecordingResult.Waiting.class);
         settle();
     }
 
@@ -163,10 +171,11 @@ public final class TestWorks {
         }
     }
 
-    public String gate(Sampling sampling) {
-        return ((OpeningGates.Opened) admin(
-                        OpeningGates.class,
-                        it -> it.open(new GateRequest("Dock", "DE-BW", "", Set.of(seal), sampling))))
+    public String gate(SamplingPlan sampling) {
+        return ((ReceivingGateService.Opened) admin(
+                        ReceivingGateService.class,
+                        receivingGateService -> receivingGateService.open(
+                                new GateRequest("Dock", "DE-BW", "", Set.of(seal), sampling))))
                 .gate();
     }
 
@@ -182,8 +191,9 @@ public final class TestWorks {
 
     /** The answer in words, like "QUARANTINE [ON_HOLD]" or "MEASURE". */
     public String scan(String gate, ScanRequest scan) {
-        return clerk(ScanningParts.class, it -> it.scan(gate, List.of(scan))).getFirst()
-                        instanceof ScanningParts.Decided decided
+        return clerk(GateScanService.class, gateScanService -> gateScanService.scan(gate, List.of(scan)))
+                                .getFirst()
+                        instanceof GateScanService.Decided decided
                 ? (decided.scan().decision() + " " + decided.scan().reasons()).replace(" []", "")
                 : "MEASURE";
     }

@@ -27,7 +27,7 @@ public class ApplicationStart {
     private ManagedThreadFactory threads;
 
     @Inject
-    private PreparingNode node;
+    private NodeStartup nodeStartup;
 
     @Inject
     private Instance<BackgroundWorker> workers;
@@ -36,19 +36,19 @@ public class ApplicationStart {
     private RequestsInFlight requests;
 
     @Inject
-    private Started started;
+    private StartupState startupState;
 
     private final List<BackgroundWorker> working = new ArrayList<>();
     private final List<Thread> running = new ArrayList<>();
 
     @PostConstruct
     void start() {
-        node.prepare();
+        nodeStartup.prepare();
         for (BackgroundWorker worker : workers) {
             worker.start(this::run);
             working.add(worker);
         }
-        started.complete();
+        startupState.complete();
     }
 
     private void run(String name, Runnable loop) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.start;
 
-import com.jitrace.app.governance.customer.AdmittingFirstBrand;
+import com.jitrace.app.governance.customer.FirstBrandAdmissionService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.inject.Inject;
@@ -20,13 +20,13 @@ class FirstBrandRequests {
     private static final Duration LOOK_EACH = Duration.ofSeconds(1);
 
     private final Settings settings;
-    private final AnsweringFirstBrand answering;
+    private final FirstBrandCommand firstBrandCommand;
     private final RequestContextController context;
 
     @Inject
-    FirstBrandRequests(Settings settings, AnsweringFirstBrand answering, RequestContextController context) {
+    FirstBrandRequests(Settings settings, FirstBrandCommand firstBrandCommand, RequestContextController context) {
         this.settings = settings;
-        this.answering = answering;
+        this.firstBrandCommand = firstBrandCommand;
         this.context = context;
     }
 
@@ -53,15 +53,15 @@ class FirstBrandRequests {
         try {
             List<String> lines = Files.readAllLines(request);
             Files.delete(request);
-            return switch (answering.answer(new AdmittingFirstBrand.FirstBrand(
+            return switch (firstBrandCommand.answer(new FirstBrandAdmissionService.FirstBrand(
                     lines.get(0),
                     lines.get(1),
                     lines.get(2),
                     Long.parseLong(lines.get(3)),
                     Long.parseLong(lines.get(4))))) {
-                case AdmittingFirstBrand.Admitted admitted ->
+                case FirstBrandAdmissionService.Admitted admitted ->
                     List.of("admitted", settings.baseUrl() + OperatorLinks.JOIN + admitted.token());
-                case AdmittingFirstBrand.NotAdmitted not -> List.of("refused", not.reason());
+                case FirstBrandAdmissionService.NotAdmitted not -> List.of("refused", not.reason());
             };
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.WARNING, "the command first-brand failed", e);

@@ -1,6 +1,6 @@
 package com.jitrace.app.start;
 
-import com.jitrace.app.governance.InvitingOperators;
+import com.jitrace.app.governance.OperatorInvitationService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -30,12 +30,12 @@ public class OperatorLinks {
     static final String JOIN = "/console/join.xhtml?token=";
     private static final String PASSWORD = "/console/password.xhtml?token=";
 
-    private final InvitingOperators inviting;
+    private final OperatorInvitationService operatorInvitationService;
     private final Settings settings;
 
     @Inject
-    OperatorLinks(InvitingOperators inviting, Settings settings) {
-        this.inviting = inviting;
+    OperatorLinks(OperatorInvitationService operatorInvitationService, Settings settings) {
+        this.operatorInvitationService = operatorInvitationService;
         this.settings = settings;
     }
 
@@ -44,12 +44,13 @@ public class OperatorLinks {
         Path file = settings.home().resolve("operators/invitations.txt");
         try {
             List<String> before = Files.exists(file) ? Files.readAllLines(file) : List.of();
-            Map<String, String> joining = inviting.tokens(settings.operatorName(), tokens(before, JOIN));
+            Map<String, String> joining =
+                    operatorInvitationService.tokens(settings.operatorName(), tokens(before, JOIN));
             Set<String> asked = before.stream()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty() && !line.contains(" ") && !joining.containsKey(line))
                     .collect(Collectors.toSet());
-            Map<String, String> forgotten = inviting.passwordTokens(asked, tokens(before, PASSWORD));
+            Map<String, String> forgotten = operatorInvitationService.passwordTokens(asked, tokens(before, PASSWORD));
             asked.stream()
                     .filter(login -> !forgotten.containsKey(login))
                     .forEach(login -> LOG.log(

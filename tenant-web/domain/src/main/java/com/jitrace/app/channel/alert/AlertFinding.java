@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.alert;
 
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public record AlertFinding(
         AlertKind kind,
         String subject,
-        Strength strength,
+        AlertStrength strength,
         String partner,
         Goods goods,
         Extent extent,
@@ -60,11 +60,11 @@ public record AlertFinding(
 
         /** The places as ISO 3166 codes. */
         public List<String> regions() {
-            return places.stream().map(Areas::region).distinct().toList();
+            return places.stream().map(AreaHierarchy::region).distinct().toList();
         }
 
         public List<String> divisions() {
-            return places.stream().filter(Divisions::known).toList();
+            return places.stream().filter(AdministrativeDivisions::known).toList();
         }
     }
 
@@ -88,7 +88,7 @@ public record AlertFinding(
         return new AlertFinding(
                 kind,
                 subject,
-                Strength.WEAK,
+                AlertStrength.WEAK,
                 partner,
                 goods,
                 extent,

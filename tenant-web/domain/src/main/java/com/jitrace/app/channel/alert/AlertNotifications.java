@@ -1,13 +1,13 @@
 package com.jitrace.app.channel.alert;
 
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.notification.AlertRoute;
 import com.jitrace.app.organisation.notification.NewNotification;
 import com.jitrace.app.organisation.notification.Notification;
+import com.jitrace.app.organisation.notification.NotificationCreator;
 import com.jitrace.app.organisation.notification.NotificationRepository;
-import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Notifies a brand's people of strong alerts, on their overview and by mail as each has chosen, and of medium ones in the daily mail. */
 @ApplicationScoped
-class AlertNotifications implements Subscriber {
+class AlertNotifications implements DomainEventListener {
     /** A leak at the printer turns hundreds of codes amber in one night; the list has them all. */
     static final int NOTIFIED_PER_HOUR_MAX = 10;
 
@@ -31,7 +31,7 @@ class AlertNotifications implements Subscriber {
     private static final Set<Role> READERS = Set.of(Role.BRAND_ADMIN, Role.BRAND_USER);
 
     private final Databases databases;
-    private final Notifying notifying;
+    private final NotificationCreator notificationCreator;
     private final Clock clock;
     private final AlertRepository alertRepository;
     private final NotificationRepository notificationRepository;
@@ -39,12 +39,12 @@ class AlertNotifications implements Subscriber {
     @Inject
     AlertNotifications(
             Databases databases,
-            Notifying notifying,
+            NotificationCreator notificationCreator,
             Clock clock,
             AlertRepository alertRepository,
             NotificationRepository notificationRepository) {
         this.databases = databases;
-        this.notifying = notifying;
+        this.notificationCreator = notificationCreator;
         this.clock = clock;
         this.alertRepository = alertRepository;
         this.notificationRepository = notificationRepository;
@@ -63,12 +63,12 @@ class AlertNotifications implements Subscriber {
     @Override
     public Result handle(OrganisationId organisation, StoredEvent event) {
         AlertRaised raised = event.as(AlertRaised.class);
-        if (raised.strength().equals(Strength.STRONG.name())) {
+        if (raised.strength().equals(AlertStrength.STRONG.name())) {
             news(organisation, raised, KIND, NOTIFIED_PER_HOUR_MAX)
-                    .ifPresent(news -> notifying.roles(organisation, READERS, event, news));
-        } else if (raised.strength().equals(Strength.MEDIUM.name())) {
+                    .ifPresent(news -> notificationCreator.roles(organisation, READERS, event, news));
+        } else if (raised.strength().equals(AlertStrength.MEDIUM.name())) {
             news(organisation, raised, Notification.DAILY_ALERT, IN_DAILY_MAIL_PER_HOUR_MAX)
-                    .ifPresent(news -> notifying.rolesByMail(organisation, READERS, event, news));
+                    .ifPresent(news -> notificationCreator.rolesByMail(organisation, READERS, event, news));
         }
         return Result.DONE;
     }

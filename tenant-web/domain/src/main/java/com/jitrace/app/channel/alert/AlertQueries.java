@@ -75,7 +75,7 @@ public class AlertQueries {
                             "SELECT strength, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY strength")
                     .sums(session);
             long all = byStrength.values().stream().mapToLong(Long::longValue).sum();
-            return new OpenAlerts(all, all - byStrength.getOrDefault(String.valueOf(Strength.WEAK.rank()), 0L));
+            return new OpenAlerts(all, all - byStrength.getOrDefault(String.valueOf(AlertStrength.WEAK.rank()), 0L));
         });
     }
 

@@ -188,7 +188,7 @@ public class AlertRepository {
         AlertFinding finding = new AlertFinding(
                 AlertKind.valueOf(row.getString("kind")),
                 row.getString("subject"),
-                Strength.ofRank(row.getInt("strength")),
+                AlertStrength.ofRank(row.getInt("strength")),
                 withheld.isEmpty() ? row.getString("partner") : withheld,
                 new AlertFinding.Goods(
                         row.getString("product_id"),
@@ -254,7 +254,7 @@ public class AlertRepository {
     List<Long> fadedIds(long now, Duration fadedAfter, int rowsMax) {
         return Sql.of(
                         "SELECT id FROM alert WHERE closed_as = 0 AND strength = ? AND changed_at < ? AND kind IN (?) AND assignee = '' LIMIT ?",
-                        Strength.WEAK.rank(),
+                        AlertStrength.WEAK.rank(),
                         now - fadedAfter.toMillis(),
                         List.of(AlertKind.COPY.name(), AlertKind.CHECKS_AFTER_SALE.name()),
                         rowsMax)

@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.alert;
 
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Texts;
 import java.util.List;
@@ -92,7 +92,9 @@ public record AlertWording(Alert alert, Texts text) {
         if (argument.matches("\\d{1,18}")) {
             return Long.parseLong(argument);
         }
-        return Areas.known(argument) || Divisions.known(argument) ? Regions.name(argument, text.language()) : argument;
+        return AreaHierarchy.known(argument) || AdministrativeDivisions.known(argument)
+                ? Regions.name(argument, text.language())
+                : argument;
     }
 
     private String key(String part) {

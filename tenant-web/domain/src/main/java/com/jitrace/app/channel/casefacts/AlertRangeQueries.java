@@ -2,7 +2,7 @@ package com.jitrace.app.channel.casefacts;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
-import com.jitrace.app.consumer.scananalysis.Concern;
+import com.jitrace.app.consumer.scananalysis.CheckConcern;
 import com.jitrace.app.consumer.scananalysis.DestinationQueries;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.goods.arrival.ArrivalQueries;
@@ -45,19 +45,19 @@ class AlertRangeQueries {
                     FAR_REGISTRATION,
                     FAR_CHECK_REGISTRATION,
                     UNRELEASED_REGISTRATION -> item;
-            case DIVERSION -> sighted(Concern.OUTSIDE, diverted(alert));
-            case SALES_ABROAD -> sighted(Concern.SOLD, ofPartner(alert).andIf(true, "abroad"));
+            case DIVERSION -> sighted(CheckConcern.OUTSIDE, diverted(alert));
+            case SALES_ABROAD -> sighted(CheckConcern.SOLD, ofPartner(alert).andIf(true, "abroad"));
             case LOST_GOODS_CHECKED ->
                 sighted(
-                        Concern.LOST,
+                        CheckConcern.LOST,
                         SightingRepository.among(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject()))));
             case LOST_GOODS_RECORDED ->
                 StockQueries.handledAmong(GoodsMarkRepository.lostItems(Long.parseLong(finding.subject())));
             case TEST_PURCHASE, SHOP_VISIT -> VisitedItemQueries.of(alert);
-            case MISSING_GOODS_CHECKED -> sighted(Concern.MISSING, ofLot(finding));
-            case ENDED_PARTNER -> sighted(Concern.ENDED_PARTNER, ofLot(finding));
-            case UNRELEASED_GOODS_CHECKED -> sighted(Concern.NOT_RELEASED, Sql.of("ref = ?", goods.ref()));
-            case CANCELLED_GOODS_CHECKED -> sighted(Concern.CANCELLED, Sql.of("ref = ?", goods.ref()));
+            case MISSING_GOODS_CHECKED -> sighted(CheckConcern.MISSING, ofLot(finding));
+            case ENDED_PARTNER -> sighted(CheckConcern.ENDED_PARTNER, ofLot(finding));
+            case UNRELEASED_GOODS_CHECKED -> sighted(CheckConcern.NOT_RELEASED, Sql.of("ref = ?", goods.ref()));
+            case CANCELLED_GOODS_CHECKED -> sighted(CheckConcern.CANCELLED, Sql.of("ref = ?", goods.ref()));
             case REFUSED_ATTEMPT ->
                 Sql.of(
                         "SELECT ref, first_index, last_index, place AS places, holder FROM refused_attempt WHERE party = ? AND ref = ?",
@@ -115,7 +115,7 @@ class AlertRangeQueries {
                 .andIf(!goods.ref().isEmpty(), "ref = ?", goods.ref());
     }
 
-    private static Sql sighted(Concern concern, Sql goods) {
+    private static Sql sighted(CheckConcern concern, Sql goods) {
         return Sql.of(
                 "SELECT ref, item_index AS first_index, item_index AS last_index,"
                         + " GROUP_CONCAT(DISTINCT CONCAT(" + SightingRepository.AREA

@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.casefacts;
 
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Texts;
 import java.util.List;
@@ -35,12 +35,12 @@ public record CheckPlace(String area, boolean guessed) {
 
     /** The ISO 3166 code, or "". */
     public String region() {
-        return Areas.region(area);
+        return AreaHierarchy.region(area);
     }
 
     /** The city or county, or "". */
     public String division() {
-        return Divisions.known(area) ? area : "";
+        return AdministrativeDivisions.known(area) ? area : "";
     }
 
     /** The same places without their cities. */

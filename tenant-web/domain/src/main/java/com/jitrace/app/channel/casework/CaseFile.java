@@ -2,7 +2,7 @@ package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
-import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import java.util.List;
 
 /**
@@ -10,11 +10,15 @@ import java.util.List;
  *
  * @param assignee the colleague's name, or ""
  * @param entries oldest first
- * @param history of the alert's one item; {@link History#NONE} for an alert about many
+ * @param history of the alert's one item; {@link CheckHistory#NONE} for an alert about many
  * @param way of that item, newest first
  */
 public record CaseFile(
-        Alert alert, String assignee, List<CaseEntry> entries, History history, List<CaseFactQueries.WayStep> way) {
+        Alert alert,
+        String assignee,
+        List<CaseEntry> entries,
+        CheckHistory history,
+        List<CaseFactQueries.WayStep> way) {
     public CaseFile {
         entries = List.copyOf(entries);
         way = List.copyOf(way);

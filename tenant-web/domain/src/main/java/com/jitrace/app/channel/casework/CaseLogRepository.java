@@ -49,14 +49,14 @@ public class CaseLogRepository {
     }
 
     /** Runs a step on the locked alert, if it exists and has room for it. It must begin the transaction, so that it sees what others have just done. */
-    public CaseOutcome step(long alert, Function<Alert, CaseOutcome> work) {
+    public CaseStepResult step(long alert, Function<Alert, CaseStepResult> work) {
         return alertRepository
                 .lock(alert)
                 .map(locked -> Sql.of("SELECT COUNT(*) FROM case_entry WHERE alert_id = ?", alert)
                                         .number(session)
                                 < ENTRIES_MAX
                         ? work.apply(locked)
-                        : CaseOutcome.TOO_MANY_ENTRIES)
-                .orElse(CaseOutcome.NOT_FOUND);
+                        : CaseStepResult.TOO_MANY_ENTRIES)
+                .orElse(CaseStepResult.NOT_FOUND);
     }
 }

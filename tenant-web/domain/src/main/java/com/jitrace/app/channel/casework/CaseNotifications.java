@@ -1,9 +1,9 @@
 package com.jitrace.app.channel.casework;
 
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
@@ -11,13 +11,13 @@ import jakarta.enterprise.inject.Produces;
 @ApplicationScoped
 class CaseNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying) {
-        return new Notifier("case-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("case-notifications", notificationCreator)
                 .on(CaseAssigned.TYPE, CaseAssigned.class, CaseNotifications::message);
     }
 
     private static Notifier.Message message(CaseAssigned assigned) {
-        return Addressees.person(assigned.account())
+        return NotificationRecipients.person(assigned.account())
                 .get("case.assigned", String.valueOf(assigned.alert()), "/console/case.xhtml?id=" + assigned.alert());
     }
 }

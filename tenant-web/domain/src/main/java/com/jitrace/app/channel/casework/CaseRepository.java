@@ -3,9 +3,9 @@ package com.jitrace.app.channel.casework;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.casefacts.CaseFactQueries;
-import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ProblemReportRepository;
+import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.goods.media.CleanPhoto;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -145,7 +145,7 @@ class CaseRepository {
 
     List<String> unclosedReports(CaseFactQueries facts, long until) {
         return problemReportRepository.unclosed(
-                facts.reports().andIf(true, "r.reported_at <= ?", until), HandlingReports.CLOSED_REPORTS_MAX);
+                facts.reports().andIf(true, "r.reported_at <= ?", until), ReportHandlingService.CLOSED_REPORTS_MAX);
     }
 
     List<Long> casesOfReport(String report) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.channel.casework;
 
 import com.jitrace.app.channel.alert.AlertFinding;
-import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.report.ReportKind;
 import java.util.List;
 import java.util.Locale;
@@ -19,11 +19,11 @@ record ReportTally(ReportKind kind, int reports, int items, int days, int source
     private static final int STRONG_SOURCES = 5;
 
     /** Anybody can send reports, and strong alerts are mailed. So their number alone makes none: it takes several real codes, days and sources. */
-    Strength strength() {
+    AlertStrength strength() {
         if (items >= STRONG_ITEMS && days >= STRONG_DAYS && sources >= STRONG_SOURCES) {
-            return Strength.STRONG;
+            return AlertStrength.STRONG;
         }
-        return isCorroborated() ? Strength.MEDIUM : Strength.WEAK;
+        return isCorroborated() ? AlertStrength.MEDIUM : AlertStrength.WEAK;
     }
 
     boolean isCorroborated() {

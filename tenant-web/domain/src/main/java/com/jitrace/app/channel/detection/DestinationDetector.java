@@ -2,13 +2,13 @@ package com.jitrace.app.channel.detection;
 
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.channel.alert.AlertStrength;
+import com.jitrace.app.consumer.scananalysis.AlertThresholds;
 import com.jitrace.app.consumer.scananalysis.DestinationQueries;
 import com.jitrace.app.consumer.scananalysis.DestinationQueries.Route;
 import com.jitrace.app.consumer.scananalysis.DestinationShare;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
-import com.jitrace.app.consumer.scananalysis.Thresholds;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Judges whether a partner diverts goods to one city or region of its own country. docs/protect/alerts.md explains the rule. */
-record DestinationDetector(DestinationQueries queries, Thresholds thresholds) {
+record DestinationDetector(DestinationQueries queries, AlertThresholds thresholds) {
 
     /**
      * Goods whose share in the destination stands out.
@@ -56,7 +56,7 @@ record DestinationDetector(DestinationQueries queries, Thresholds thresholds) {
 
     private double usual(String region, Route route) {
         DestinationShare others = queries.ofOthers(region, route);
-        return Divisions.capital(region).equals(Optional.of(route.destination()))
+        return AdministrativeDivisions.capital(region).equals(Optional.of(route.destination()))
                 ? others.asUsualInCapital()
                 : others.asUsual();
     }
@@ -71,7 +71,7 @@ record DestinationDetector(DestinationQueries queries, Thresholds thresholds) {
                 strength(evidence),
                 route.holder(),
                 sum.lots() == 1 ? goods(shown.lots().getFirst()) : new AlertFinding.Goods(sum.productId(), "", "", -1),
-                SightingFindings.extent(shown),
+                SightingFindingFactory.extent(shown),
                 reasons(evidence, shown, sum));
         DestinationShare byVoices = evidence.countingOnly(evidence.there().voices());
         return byVoices.isNoticeable(thresholds) && byVoices.standsOutFrom(evidence.usual())
@@ -80,12 +80,12 @@ record DestinationDetector(DestinationQueries queries, Thresholds thresholds) {
     }
 
     /** More than a weak alert needs the whole share, by voices and without the positions next to the territory. */
-    private Strength strength(Evidence evidence) {
+    private AlertStrength strength(Evidence evidence) {
         SightingRepository sure = queries.withoutNeighbours(evidence.there());
         DestinationShare share = evidence.countingOnly(sure.voices());
         return share.reaches(thresholds) && share.standsOutFrom(evidence.usual())
-                ? SightingFindings.byVoices(sure)
-                : Strength.WEAK;
+                ? SightingFindingFactory.byVoices(sure)
+                : AlertStrength.WEAK;
     }
 
     private static AlertFinding.Goods goods(SightingRepository.PartnerLot lot) {

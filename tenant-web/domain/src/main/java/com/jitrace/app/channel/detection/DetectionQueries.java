@@ -4,13 +4,13 @@ import com.jitrace.app.channel.alert.Alert;
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
 import com.jitrace.app.goods.arrival.ArrivalQueries;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.readmodel.ForeignReturnQueries;
 import com.jitrace.app.sync.readmodel.PartnerStockQueries;
 import com.jitrace.app.sync.readmodel.Run;
@@ -63,7 +63,9 @@ class DetectionQueries {
                                 // the time tells a later report from one that was decided
                                 String.join(
                                         " ", row.getString("receiver"), row.getString("ref"), row.getString("subject")),
-                                row.getInt("strength") >= STRONG_FROM_MISSING_ITEMS ? Strength.STRONG : Strength.MEDIUM,
+                                row.getInt("strength") >= STRONG_FROM_MISSING_ITEMS
+                                        ? AlertStrength.STRONG
+                                        : AlertStrength.MEDIUM,
                                 row.getString("receiver"),
                                 new AlertFinding.Goods(row.getString("product_id"), "", row.getString("ref"), -1),
                                 new AlertFinding.Extent(row.getInt("strength"), 1, List.of()),
@@ -120,7 +122,7 @@ class DetectionQueries {
         Sql firstCause = Sql.of(
                 "SELECT IF(EXISTS (SELECT 1 FROM alert WHERE closed_as = 0) OR EXISTS (?), 0, (SELECT COALESCE(MIN(due), ?) FROM (?) h))",
                 GoodsMarkRepository.lostItems(),
-                Chore.NEVER,
+                ScheduledTask.NEVER,
                 PartnerStockQueries.expectedGoods());
         return firstCause.number(session);
     }

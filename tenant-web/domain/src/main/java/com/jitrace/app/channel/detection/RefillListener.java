@@ -2,17 +2,17 @@ package com.jitrace.app.channel.detection;
 
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.RaisingAlerts;
-import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.channel.alert.AlertRecorder;
+import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.OpenedItemChecked;
 import com.jitrace.app.consumer.unsealing.Unsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository;
 import com.jitrace.app.consumer.unsealing.UnsealingCheckRepository.LaterCheck;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
 import com.jitrace.app.consumer.unsealing.UnsealingWithdrawn;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,25 +28,25 @@ import java.util.Set;
  * a {@link AlertKind#CHECKS_AFTER_SALE} with a subject of its own.
  */
 @ApplicationScoped
-class RefillListener implements Subscriber {
+class RefillListener implements DomainEventListener {
 
     private static final int MEDIUM_FROM_ITEMS = 3;
 
     private final Databases databases;
     private final UnsealingRepository unsealings;
     private final UnsealingCheckRepository checks;
-    private final RaisingAlerts raising;
+    private final AlertRecorder alertRecorder;
 
     @Inject
     RefillListener(
             Databases databases,
             UnsealingRepository unsealings,
             UnsealingCheckRepository checks,
-            RaisingAlerts raising) {
+            AlertRecorder alertRecorder) {
         this.databases = databases;
         this.unsealings = unsealings;
         this.checks = checks;
-        this.raising = raising;
+        this.alertRecorder = alertRecorder;
     }
 
     @Override
@@ -67,7 +67,7 @@ class RefillListener implements Subscriber {
             } else {
                 UnsealingWithdrawn withdrawn = event.as(UnsealingWithdrawn.class);
                 checks.delete(withdrawn.batch(), withdrawn.item());
-                raising.end(
+                alertRecorder.end(
                         AlertKind.CHECKS_AFTER_SALE, AlertFinding.subjectOfOpened(withdrawn.batch(), withdrawn.item()));
             }
             return Result.DONE;
@@ -82,7 +82,7 @@ class RefillListener implements Subscriber {
                     check.item(),
                     check.partner(),
                     new LaterCheck(Duration.ofDays(check.epochDay()).toMillis(), check.area(), check.withHiddenCode()));
-            raising.raise(finding(check, first.flatMap(UnsealingRepository.Row::inForce), now));
+            alertRecorder.raise(finding(check, first.flatMap(UnsealingRepository.Row::inForce), now));
         }
     }
 
@@ -96,7 +96,8 @@ class RefillListener implements Subscriber {
                 .toList();
         String openedIn = first.map(Unsealing::area).orElse("");
         boolean usedAgain = all.stream().anyMatch(LaterCheck::withHiddenCode);
-        boolean elsewhere = !openedIn.isEmpty() && places.stream().anyMatch(area -> !Areas.overlap(area, openedIn));
+        boolean elsewhere =
+                !openedIn.isEmpty() && places.stream().anyMatch(area -> !AreaHierarchy.overlap(area, openedIn));
         long ofPartner = check.partner().isEmpty()
                 ? 0
                 : checks.countUsedAgain(check.partner(), now - AlertFinding.PARTNER_PERIOD.toMillis());
@@ -117,7 +118,7 @@ class RefillListener implements Subscriber {
         AlertFinding finding = new AlertFinding(
                 AlertKind.CHECKS_AFTER_SALE,
                 AlertFinding.subjectOfOpened(check.batch(), check.item()),
-                elsewhere || ofPartner >= MEDIUM_FROM_ITEMS ? Strength.MEDIUM : Strength.WEAK,
+                elsewhere || ofPartner >= MEDIUM_FROM_ITEMS ? AlertStrength.MEDIUM : AlertStrength.WEAK,
                 check.partner(),
                 new AlertFinding.Goods(check.product(), check.lot(), check.batch(), check.item()),
                 new AlertFinding.Extent(

@@ -1,13 +1,13 @@
 package com.jitrace.app.channel.detection;
 
 import com.jitrace.app.channel.alert.AlertFinding;
-import com.jitrace.app.consumer.scananalysis.Concern;
+import com.jitrace.app.consumer.scananalysis.AlertThresholds;
+import com.jitrace.app.consumer.scananalysis.CheckConcern;
 import com.jitrace.app.consumer.scananalysis.DestinationQueries;
 import com.jitrace.app.consumer.scananalysis.DestinationShare;
-import com.jitrace.app.consumer.scananalysis.Level;
 import com.jitrace.app.consumer.scananalysis.ScoreReplayQueries;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
-import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import java.time.Duration;
 import java.util.Comparator;
@@ -44,21 +44,21 @@ public record ThresholdDryRun(
     /** Reads the stored checks once, in the caller's transaction on the brand's database. */
     static ThresholdDryRun of(
             DetectionQueries detectionQueries,
-            Diversions.Factory diversionsFactory,
+            DiversionDetector.Factory diversionsFactory,
             DestinationQueries.Factory destinationQueriesFactory,
             ScoreReplayQueries scoreReplayQueries,
             StockQueries stockQueries,
-            Thresholds thresholds,
+            AlertThresholds thresholds,
             long today) {
         Peaks peaks = new Peaks();
         scoreReplayQueries.forEachPeak(thresholds, today - DAYS, peaks::add);
         long items = stockQueries.itemsInTrade();
         return new ThresholdDryRun(
                 items,
-                peaks.from(Level.NONE),
-                peaks.from(Level.ALERT),
-                peaks.from(Level.AMBER),
-                peaks.from(Level.RED),
+                peaks.from(SuspicionLevel.NONE),
+                peaks.from(SuspicionLevel.ALERT),
+                peaks.from(SuspicionLevel.AMBER),
+                peaks.from(SuspicionLevel.RED),
                 divertedLots(detectionQueries, diversionsFactory, destinationQueriesFactory, thresholds, today),
                 peaks.pointsReachedByAtMost(items / 100),
                 peaks.highest());
@@ -67,14 +67,14 @@ public record ThresholdDryRun(
     /** The lots that show a diversion by themselves, and those with items in a destination that stands out in one of the year's quarters. */
     private static long divertedLots(
             DetectionQueries detectionQueries,
-            Diversions.Factory diversionsFactory,
+            DiversionDetector.Factory diversionsFactory,
             DestinationQueries.Factory destinationQueriesFactory,
-            Thresholds thresholds,
+            AlertThresholds thresholds,
             long today) {
-        Diversions present =
+        DiversionDetector present =
                 diversionsFactory.create(thresholds, Duration.ofDays(today).toMillis());
         Set<SightingRepository.PartnerLot> lots =
-                detectionQueries.sightingsOfLastDays(today, DAYS).with(Concern.OUTSIDE).lots().stream()
+                detectionQueries.sightingsOfLastDays(today, DAYS).with(CheckConcern.OUTSIDE).lots().stream()
                         .filter(lot -> present.ofLot(lot).isPresent())
                         .collect(Collectors.toCollection(HashSet::new));
         int itemsMin = DestinationShare.itemsMin(thresholds);
@@ -83,7 +83,7 @@ public record ThresholdDryRun(
         routes.removeIf(route -> present.ofRoute(route).isEmpty());
         long period = AlertFinding.PARTNER_PERIOD.toDays();
         for (long last = today; last > today - DAYS; last -= period) {
-            Diversions then =
+            DiversionDetector then =
                     diversionsFactory.create(thresholds, Duration.ofDays(last).toMillis());
             then.destinations().routes(itemsMin).stream()
                     .filter(route -> then.ofRoute(route).isPresent())
@@ -99,14 +99,14 @@ public record ThresholdDryRun(
         private static final Comparator<ScoreReplayQueries.Peak> BY_POINTS =
                 Comparator.comparingDouble(ScoreReplayQueries.Peak::points);
 
-        private final Map<Level, Long> byLevel = new EnumMap<>(Level.class);
-        private final long[] byPoints = new long[Thresholds.RED_POINTS + 1];
+        private final Map<SuspicionLevel, Long> byLevel = new EnumMap<>(SuspicionLevel.class);
+        private final long[] byPoints = new long[AlertThresholds.RED_POINTS + 1];
         private final PriorityQueue<ScoreReplayQueries.Peak> highest = new PriorityQueue<>(BY_POINTS);
 
         void add(ScoreReplayQueries.Peak peak) {
             byLevel.merge(peak.level(), 1L, Long::sum);
-            byPoints[(int) Math.min(peak.points(), Thresholds.RED_POINTS)]++;
-            if (peak.level() != Level.NONE) {
+            byPoints[(int) Math.min(peak.points(), AlertThresholds.RED_POINTS)]++;
+            if (peak.level() != SuspicionLevel.NONE) {
                 highest.add(peak);
             }
             if (highest.size() > HIGHEST_MAX) {
@@ -114,7 +114,7 @@ public record ThresholdDryRun(
             }
         }
 
-        long from(Level level) {
+        long from(SuspicionLevel level) {
             return byLevel.entrySet().stream()
                     .filter(sum -> sum.getKey().compareTo(level) >= 0)
                     .mapToLong(Map.Entry::getValue)
@@ -122,9 +122,9 @@ public record ThresholdDryRun(
         }
 
         int pointsReachedByAtMost(long items) {
-            int points = Thresholds.RED_POINTS;
+            int points = AlertThresholds.RED_POINTS;
             long reached = byPoints[points];
-            while (points > Thresholds.DEFAULT.alertPoints() && reached + byPoints[points - 1] <= items) {
+            while (points > AlertThresholds.DEFAULT.alertPoints() && reached + byPoints[points - 1] <= items) {
                 points--;
                 reached += byPoints[points];
             }

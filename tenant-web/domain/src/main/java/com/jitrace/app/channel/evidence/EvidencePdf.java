@@ -11,10 +11,10 @@ import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportFile;
 import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.pdf.About;
-import com.jitrace.app.pdf.Paper;
-import com.jitrace.app.pdf.Photo;
-import com.jitrace.app.text.Minute;
+import com.jitrace.app.pdf.PdfDocument;
+import com.jitrace.app.pdf.PdfMetadata;
+import com.jitrace.app.pdf.PdfPhoto;
+import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.app.text.Texts;
 import java.time.Clock;
 import java.util.EnumSet;
@@ -33,12 +33,13 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
     /** More than the limits above can fill. */
     private static final int PAGES_MAX = 200;
 
-    byte[] draw(List<Photo> photos, boolean withNotes, ItemProofs.Proofs proofs, Clock clock) {
+    byte[] draw(List<PdfPhoto> photos, boolean withNotes, ItemProofFileWriter.Proofs proofs, Clock clock) {
         long now = clock.millis();
         String kicker =
                 text.say("evidence.kicker", brand, String.valueOf(file.alert().id()));
         AlertWording wording = new AlertWording(file.alert(), text);
-        try (Paper paper = Paper.begin(new About(kicker, text.language().locale(), now, brand), clock, PAGES_MAX)) {
+        try (PdfDocument paper =
+                PdfDocument.begin(new PdfMetadata(kicker, text.language().locale(), now, brand), clock, PAGES_MAX)) {
             paper.title(kicker, wording.title());
             summary(paper, wording, now);
             statements(paper, withNotes);
@@ -53,7 +54,7 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
         }
     }
 
-    private void summary(Paper paper, AlertWording wording, long now) {
+    private void summary(PdfDocument paper, AlertWording wording, long now) {
         paper.paragraph(wording.sentence());
         wording.reasons().forEach(reason -> paper.point("•", reason));
         if (Set.of(AlertKind.COPY, AlertKind.CHECKS_AFTER_SALE)
@@ -65,12 +66,12 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
         fact(paper, "fact.product", wording.goods());
         fact(paper, "case.partner", file.alert().partnerName());
         fact(paper, "case.territory", facts.territory());
-        fact(paper, "case.opened", Minute.of(file.alert().openedAt()));
+        fact(paper, "case.opened", MinuteFormat.of(file.alert().openedAt()));
         fact(paper, "evidence.decision", file.alert().isOpen() ? text.say("evidence.open") : wording.decision());
-        fact(paper, "evidence.made", Minute.of(now));
+        fact(paper, "evidence.made", MinuteFormat.of(now));
     }
 
-    private void items(Paper paper) {
+    private void items(PdfDocument paper) {
         CaseItems items = facts.items();
         String unit = file.alert().productUnit();
         paper.heading(text.sayCounting(unit, "evidence.items", items.count()));
@@ -107,17 +108,17 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
                 : List.of(items, line.shipment().day(), line.placesIn(text));
     }
 
-    private void way(Paper paper) {
+    private void way(PdfDocument paper) {
         if (!file.way().isEmpty()) {
             paper.heading(text.say("case.way"));
             file.way()
                     .reversed()
-                    .forEach(step ->
-                            paper.fact(Minute.of(step.at()), text.say("act." + step.act()) + " · " + step.in(text)));
+                    .forEach(step -> paper.fact(
+                            MinuteFormat.of(step.at()), text.say("act." + step.act()) + " · " + step.in(text)));
         }
     }
 
-    private void checks(Paper paper) {
+    private void checks(PdfDocument paper) {
         if (!facts.checks().isEmpty()) {
             paper.heading(text.say("evidence.checks"));
             paper.table(
@@ -132,7 +133,7 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
         }
     }
 
-    private void photos(Paper paper, List<Photo> photos) {
+    private void photos(PdfDocument paper, List<PdfPhoto> photos) {
         if (!photos.isEmpty()) {
             paper.heading(text.say("case.photos"));
         }
@@ -143,7 +144,7 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
         }
     }
 
-    private void reports(Paper paper) {
+    private void reports(PdfDocument paper) {
         if (!facts.reports().isEmpty()) {
             paper.heading(text.say("evidence.reports"));
         }
@@ -151,7 +152,7 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
             ProblemReport report = one.report();
             ReportWords words = report.words();
             paper.fact(
-                    Minute.of(report.reportedAt()),
+                    MinuteFormat.of(report.reportedAt()),
                     text.say("reports.one", report.reference()) + " · " + text.say("report.kind." + words.kind()));
             fact(paper, "fact.code", report.subject().serial());
             fact(paper, "paper.shop", words.shop());
@@ -164,14 +165,14 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
                         text.say("paper.photos-how"),
                         one.photos().stream()
                                 .map(photo ->
-                                        new Photo(photo.content(), "", text.say("reports.one", report.reference())))
+                                        new PdfPhoto(photo.content(), "", text.say("reports.one", report.reference())))
                                 .toList());
             }
             paper.gap();
         }
     }
 
-    private void statements(Paper paper, boolean withNotes) {
+    private void statements(PdfDocument paper, boolean withNotes) {
         Set<CaseStep> printed = EnumSet.of(CaseStep.ASKED, CaseStep.ANSWERED, CaseStep.DECIDED);
         List<CaseEntry> entries = file.entries().stream()
                 .filter(entry -> printed.contains(entry.step()) || (withNotes && entry.step() == CaseStep.NOTE))
@@ -181,12 +182,12 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
             cut(paper, entries.size(), ENTRIES_MAX);
         }
         for (CaseEntry entry : entries.subList(Math.max(0, entries.size() - ENTRIES_MAX), entries.size())) {
-            paper.fact(Minute.of(entry.at()), entry.in(text));
+            paper.fact(MinuteFormat.of(entry.at()), entry.in(text));
             paper.quote(entry.words());
         }
     }
 
-    private void worth(Paper paper) {
+    private void worth(PdfDocument paper) {
         paper.heading(text.say("evidence.worth"));
         Stream.of("proved", "counted", "said").forEach(part -> {
             fact(paper, "evidence." + part, text.say("evidence." + part + "-how", facts.validators()));
@@ -194,11 +195,11 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
         });
     }
 
-    private void proofs(Paper paper, ItemProofs.Proofs proofs) {
+    private void proofs(PdfDocument paper, ItemProofFileWriter.Proofs proofs) {
         paper.heading(text.say("evidence.proofs"));
         if (proofs.all().size() < facts.items().count()) {
             paper.paragraph(text.say(
-                    "evidence.proofs-cut", proofs.all().size(), facts.items().count(), MakingEvidence.PROOFS_MAX));
+                    "evidence.proofs-cut", proofs.all().size(), facts.items().count(), EvidenceService.PROOFS_MAX));
         }
         if (proofs.all().isEmpty()) {
             paper.note(text.say("evidence.proofs-none"));
@@ -221,7 +222,7 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
                 "node jitrace-verifier.mjs " + proofs.all().getFirst().file().name() + " " + proofs.chainId());
     }
 
-    private void cut(Paper paper, int rows, int rowsMax) {
+    private void cut(PdfDocument paper, int rows, int rowsMax) {
         if (rows > rowsMax) {
             paper.note(text.say("evidence.newest-only", rowsMax));
         }
@@ -231,7 +232,7 @@ record EvidencePdf(String brand, CaseFile file, EvidenceFacts facts, Texts text)
         return Stream.of(names).map(name -> text.say("case.column." + name)).toList();
     }
 
-    private void fact(Paper paper, String label, String value) {
+    private void fact(PdfDocument paper, String label, String value) {
         if (!value.isEmpty()) {
             paper.fact(text.say(label), value);
         }

@@ -19,16 +19,16 @@ class ChannelGoodsQueries {
     }
 
     /** The chosen one first, then by name. */
-    List<ReadingChannels.Subject> checkedProducts(String chosen) {
+    List<ChannelViewService.Subject> checkedProducts(String chosen) {
         return subjects("product", "id", Sql.of("SELECT DISTINCT product_id FROM check_day"), chosen);
     }
 
     /** The chosen one first, then by name. */
-    List<ReadingChannels.Subject> sightedPartners(String chosen) {
+    List<ChannelViewService.Subject> sightedPartners(String chosen) {
         return subjects("partner", "party_id", Sql.of("SELECT DISTINCT holder FROM item_sighting"), chosen);
     }
 
-    private List<ReadingChannels.Subject> subjects(String table, String id, Sql checked, String chosen) {
+    private List<ChannelViewService.Subject> subjects(String table, String id, Sql checked, String chosen) {
         return Sql.of(
                         "SELECT " + id + ", name FROM " + table + " WHERE " + id + " IN (?) OR " + id + " = ? ORDER BY "
                                 + id + " = ? DESC, name LIMIT ?",
@@ -36,6 +36,6 @@ class ChannelGoodsQueries {
                         Sql.ascii(chosen),
                         Sql.ascii(chosen),
                         CHOICES_MAX)
-                .list(session, row -> new ReadingChannels.Subject(row.getString(id), row.getString("name")));
+                .list(session, row -> new ChannelViewService.Subject(row.getString(id), row.getString("name")));
     }
 }

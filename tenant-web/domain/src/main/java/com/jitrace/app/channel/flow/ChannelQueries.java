@@ -4,11 +4,11 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.consumer.scananalysis.ChannelSumKind;
 import com.jitrace.app.consumer.scananalysis.ChannelSumQueries;
+import com.jitrace.app.consumer.scananalysis.CheckConcern;
 import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
-import com.jitrace.app.consumer.scananalysis.Concern;
 import com.jitrace.app.consumer.scananalysis.SightingRepository;
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -87,8 +87,9 @@ public record ChannelQueries(
     /** Adds counties to their cities, and leaves out the regions that are no city. */
     private static <T> Map<String, T> ofCities(Map<String, T> byArea, BinaryOperator<T> plus) {
         return byArea.entrySet().stream()
-                .filter(sum -> Divisions.isCity(Divisions.city(sum.getKey())))
-                .collect(Collectors.toMap(sum -> Divisions.city(sum.getKey()), Map.Entry::getValue, plus));
+                .filter(sum -> AdministrativeDivisions.isCity(AdministrativeDivisions.city(sum.getKey())))
+                .collect(
+                        Collectors.toMap(sum -> AdministrativeDivisions.city(sum.getKey()), Map.Entry::getValue, plus));
     }
 
     private static List<PlaceSum> sums(Map<String, CheckCounts> checks, Map<String, OutsideItems> outside) {
@@ -215,7 +216,7 @@ public record ChannelQueries(
                         placed.getOrDefault(sum.getKey(), 0L)
                                 - Objects.requireNonNull(voices.get(sum.getKey()))
                                         .repeatedItems(),
-                        top(areas.getOrDefault(sum.getKey(), Map.of()), Areas::region),
+                        top(areas.getOrDefault(sum.getKey(), Map.of()), AreaHierarchy::region),
                         top(areas.getOrDefault(sum.getKey(), Map.of()), area -> area),
                         alerts.getOrDefault(sum.getKey(), 0L)))
                 .toList();
@@ -308,7 +309,7 @@ public record ChannelQueries(
                 Sql.of(
                         "SELECT " + key + " AS group_key, " + ITEM_COUNTS + " FROM " + index
                                 + " WHERE concern = ? AND ? GROUP BY 1",
-                        Concern.OUTSIDE.name(),
+                        CheckConcern.OUTSIDE.name(),
                         ofFilter()),
                 row -> new OutsideItems(row.getLong("items"), row.getLong("items") - row.getLong("named_items")));
     }
@@ -318,7 +319,7 @@ public record ChannelQueries(
                 Sql.of(
                         "SELECT " + key + " AS group_key, " + SightingRepository.VOICES + " AS voices, " + ITEM_COUNTS
                                 + " FROM " + index + " WHERE concern = ? AND ? GROUP BY 1 HAVING ?",
-                        Concern.OUTSIDE.name(),
+                        CheckConcern.OUTSIDE.name(),
                         condition,
                         having),
                 row -> new Voices(row.getLong("voices"), row.getLong("items"), row.getLong("named_items")));

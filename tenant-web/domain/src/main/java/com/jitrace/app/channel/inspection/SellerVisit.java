@@ -1,8 +1,8 @@
 package com.jitrace.app.channel.inspection;
 
 import com.jitrace.app.channel.casework.CaseEntry;
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +22,7 @@ public record SellerVisit(boolean bought, String seller, String place, String ci
 
     public SellerVisit {
         seller = seller.strip();
-        place = Areas.fromChain(place);
+        place = AreaHierarchy.fromChain(place);
         codes = codes.stream()
                 .map(String::strip)
                 .filter(code -> !code.isEmpty())
@@ -37,7 +37,7 @@ public record SellerVisit(boolean bought, String seller, String place, String ci
     }
 
     static String area(String place, String city) {
-        return Divisions.of(Areas.fromChain(place), city).orElse(Areas.fromChain(place));
+        return AdministrativeDivisions.of(AreaHierarchy.fromChain(place), city).orElse(AreaHierarchy.fromChain(place));
     }
 
     /** The key of the text that says what to correct. */

@@ -2,8 +2,8 @@ package com.jitrace.app.channel.inspection;
 
 import com.jitrace.app.channel.casefacts.ItemLine;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -39,9 +39,9 @@ public record ShelfItem(
 
     /** @param place any area, or "" */
     static Sign sign(Verdict verdict, CheckedItem item, String place) {
-        if (verdict.state() == State.RECALLED) {
+        if (verdict.state() == VerdictState.RECALLED) {
             return Sign.RECALLED;
-        } else if (verdict.state() == State.STOLEN || item.way().isGone()) {
+        } else if (verdict.state() == VerdictState.STOLEN || item.way().isGone()) {
             return Sign.LOST;
         } else if (verdict.answerTo(Verdict.Question.HISTORY) == Verdict.Answer.DIFFERS) {
             return Sign.COPIED;

@@ -2,9 +2,9 @@ package com.jitrace.app.consumer.availability;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -27,7 +27,7 @@ class RecentWarningCache {
         if (verdict.item().isEmpty()) {
             return;
         }
-        Wording wording = new Wording(verdict, Texts.in(Language.ENGLISH));
+        VerdictWording wording = new VerdictWording(verdict, Texts.in(Language.ENGLISH));
         if (wording.warns()) {
             colourByCode.put(verdict.code(), wording.colour().equals("red") ? "red" : "amber");
         } else {
@@ -38,11 +38,12 @@ class RecentWarningCache {
     /** Leaves a verdict as it is unless it is UNAVAILABLE. */
     Verdict addTo(Verdict verdict) {
         return Code.read(verdict.code())
-                .filter(any -> verdict.state() == State.UNAVAILABLE)
+                .filter(any -> verdict.state() == VerdictState.UNAVAILABLE)
                 .map(code -> colourByCode.getIfPresent(code.value()))
                 .map(colour -> verdict.with(
-                        State.UNAVAILABLE,
-                        new Verdict.Reason(Verdict.Question.STATUS, Verdict.Answer.DIFFERS, Wording.WARNED, colour)))
+                        VerdictState.UNAVAILABLE,
+                        new Verdict.Reason(
+                                Verdict.Question.STATUS, Verdict.Answer.DIFFERS, VerdictWording.WARNED, colour)))
                 .orElse(verdict);
     }
 }

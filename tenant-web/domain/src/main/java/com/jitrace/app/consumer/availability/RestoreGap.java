@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.availability;
 
-import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.Code;
 import java.time.Duration;
@@ -32,18 +32,19 @@ public record RestoreGap(long backupAt, long restoredAt, boolean losesEntries, S
                     && gtin.filter(digits -> losesEntries || incomplete.contains(digits))
                             .isPresent()) {
                 return note(
-                        Wording.RECORDS_LOST, verdict.state() == State.UNKNOWN || verdict.state() == State.MISTYPED);
+                        VerdictWording.RECORDS_LOST,
+                        verdict.state() == VerdictState.UNKNOWN || verdict.state() == VerdictState.MISTYPED);
             }
             boolean lost = (recent && losesEntries)
                     || Code.read(verdict.code())
                             .filter(code -> incomplete.contains(code.ref()))
                             .isPresent();
-            return note(Wording.RECORDS_LOST, verdict.state() == State.UNKNOWN && lost);
+            return note(VerdictWording.RECORDS_LOST, verdict.state() == VerdictState.UNKNOWN && lost);
         } else if (losesEntries) {
-            return note(Wording.RECORDS_LOST, recent);
+            return note(VerdictWording.RECORDS_LOST, recent);
         }
         return note(
-                Wording.DETAILS_LOST,
+                VerdictWording.DETAILS_LOST,
                 (recent && incomplete.contains(verdict.item().get().productId())) || hasStepOf(verdict));
     }
 

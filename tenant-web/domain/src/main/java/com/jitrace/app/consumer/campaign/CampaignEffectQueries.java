@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.campaign;
 
 import com.jitrace.app.consumer.campaign.CampaignEffect.ScanRate;
 import com.jitrace.app.consumer.scananalysis.ScannedItemQueries;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.release.ReleasedItemQueries;
 import jakarta.enterprise.context.Dependent;
@@ -44,7 +44,7 @@ class CampaignEffectQueries {
         Sql batches = ReleasedItemQueries.batchesOf(campaign.getProductId().orElse(""));
         long end = last.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli();
         List<String> countries =
-                campaign.getMarkets().stream().map(Areas::country).toList();
+                campaign.getMarkets().stream().map(AreaHierarchy::country).toList();
         return Optional.of(new ScanRate(
                         first,
                         last,

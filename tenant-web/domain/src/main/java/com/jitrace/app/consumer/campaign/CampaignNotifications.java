@@ -1,10 +1,10 @@
 package com.jitrace.app.consumer.campaign;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
@@ -12,13 +12,13 @@ import jakarta.enterprise.inject.Produces;
 @ApplicationScoped
 class CampaignNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying) {
-        return new Notifier("campaign-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("campaign-notifications", notificationCreator)
                 .on(VouchersUsedUp.TYPE, VouchersUsedUp.class, CampaignNotifications::message);
     }
 
     private static Notifier.Message message(VouchersUsedUp usedUp) {
-        return Addressees.roles(Role.BRAND_ADMIN)
+        return NotificationRecipients.roles(Role.BRAND_ADMIN)
                 .get("vouchers-used-up", usedUp.title(), "/console/aftersales.xhtml?id=" + usedUp.campaign());
     }
 }

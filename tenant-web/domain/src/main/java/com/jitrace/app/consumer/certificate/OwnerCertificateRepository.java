@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.certificate;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.chain.entry.ItemName;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.Dependent;
@@ -22,7 +22,7 @@ class OwnerCertificateRepository {
         this.session = session;
     }
 
-    void remember(OwnableItem item, Owner owner, byte[] file) {
+    void remember(OwnableItem item, ItemOwnership owner, byte[] file) {
         String hash = Hash.over(file).hex();
         String since = owner.since().entry();
         List<String> oldest = Sql.of(
@@ -31,8 +31,8 @@ class OwnerCertificateRepository {
                         item.id(),
                         since,
                         hash,
-                        CertifyingOwners.REMEMBERED_FILES_MAX,
-                        CertifyingOwners.REMEMBERED_FILES_MAX - 1)
+                        OwnerCertificateService.REMEMBERED_FILES_MAX,
+                        OwnerCertificateService.REMEMBERED_FILES_MAX - 1)
                 .texts(session);
         Sql.of("DELETE FROM owner_certificate WHERE sha256 IN (?)", oldest).execute(session);
         Sql.of(

@@ -1,10 +1,10 @@
 package com.jitrace.app.consumer.dispute;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
@@ -12,13 +12,13 @@ import jakarta.enterprise.inject.Produces;
 @ApplicationScoped
 class DisputeNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying) {
-        return new Notifier("dispute-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("dispute-notifications", notificationCreator)
                 .on(DisputeOpened.TYPE, DisputeOpened.class, DisputeNotifications::message);
     }
 
     private static Notifier.Message message(DisputeOpened opened) {
-        return Addressees.roles(Role.BRAND_ADMIN)
+        return NotificationRecipients.roles(Role.BRAND_ADMIN)
                 .get("dispute-opened", opened.batch() + "/" + opened.item(), "/console/disputes.xhtml");
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.dispute;
 
-import com.jitrace.app.consumer.ownership.ClaimingItems;
+import com.jitrace.app.consumer.ownership.ItemClaimService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,12 +19,13 @@ public enum DisputeStep {
 
     /** The steps that the record allows now. A case stays open as long as the mark, so that the mark is not forgotten. */
     static List<DisputeStep> possible(DisputeCase dispute, OwnableItem item) {
-        Optional<Owner.Registration> registration = item.verdict().owner().map(Owner::registration);
+        Optional<ItemOwnership.Registration> registration =
+                item.verdict().owner().map(ItemOwnership::registration);
         if (dispute.getDecision() != DisputeCase.Outcome.OPEN) {
             return List.of();
         } else if (registration.isEmpty()) {
             return dispute.getBuyerKey().isEmpty()
-                            || ClaimingItems.obstacle(item.verdict()).isPresent()
+                            || ItemClaimService.obstacle(item.verdict()).isPresent()
                     ? List.of(DECLINE)
                     : List.of(ACCEPT, DECLINE);
         } else if (registration.get().disputedAt().isEmpty()) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.hibernate.Session;
 import org.hibernate.annotations.processing.HQL;
 
-/** The disputes in the open database. Change them within {@code OwnerRelay.alone}, which locks their item. */
+/** The disputes in the open database. Change them within {@code OwnerActSubmitter.alone}, which locks their item. */
 interface OwnerDisputeRepository {
     Session session();
 

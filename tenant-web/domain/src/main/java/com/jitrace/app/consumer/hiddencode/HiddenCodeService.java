@@ -1,11 +1,11 @@
 package com.jitrace.app.consumer.hiddencode;
 
 import com.jitrace.app.consumer.campaign.VoucherService;
-import com.jitrace.app.consumer.ownership.ClaimingItems;
-import com.jitrace.app.consumer.ownership.CountingHiddenCodes;
+import com.jitrace.app.consumer.ownership.HiddenCodeUseCounter;
+import com.jitrace.app.consumer.ownership.ItemClaimService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
-import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.CodeLookup;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,38 +26,41 @@ public class HiddenCodeService {
         WRONG_CODE
     }
 
-    private final ClaimingItems claiming;
-    private final CountingHiddenCodes counting;
+    private final ItemClaimService itemClaimService;
+    private final HiddenCodeUseCounter hiddenCodeUseCounter;
     private final UnsealingService unsealing;
     private final VoucherService vouchers;
 
     @Inject
     HiddenCodeService(
-            ClaimingItems claiming, CountingHiddenCodes counting, UnsealingService unsealing, VoucherService vouchers) {
-        this.claiming = claiming;
-        this.counting = counting;
+            ItemClaimService itemClaimService,
+            HiddenCodeUseCounter hiddenCodeUseCounter,
+            UnsealingService unsealing,
+            VoucherService vouchers) {
+        this.itemClaimService = itemClaimService;
+        this.hiddenCodeUseCounter = hiddenCodeUseCounter;
         this.unsealing = unsealing;
         this.vouchers = vouchers;
     }
 
     /** The buyer has pressed the button. An item that others opened has a warning, and so no voucher. */
-    public Outcome use(OwnableItem found, String hiddenCode, CheckLocation location, Visit visit) {
+    public Outcome use(OwnableItem found, String hiddenCode, CheckLocation location, PageVisit visit) {
         OwnableItem item = found.seenIn(visit.browserSecret());
         if (!CodeLookup.looksLikeHiddenCode(hiddenCode)) {
             return Refused.MISTYPED;
         } else if (!isRight(item, hiddenCode)) {
-            counting.count(item, hiddenCode, "", visit);
+            hiddenCodeUseCounter.count(item, hiddenCode, "", visit);
             return Refused.WRONG_CODE;
         }
         if (item.verdict().standing().seal().watched()) {
-            claiming.noteIfUnreleased(item, hiddenCode);
+            itemClaimService.noteIfUnreleased(item, hiddenCode);
             unsealing.record(item, location, visit);
         }
         return new Accepted(vouchers.give(item));
     }
 
     /** A link was only fetched, so nothing is opened. A stranger who reads the warning presses no button, so the scan itself is counted. */
-    public void noteScan(OwnableItem found, String hiddenCode, Visit visit) {
+    public void noteScan(OwnableItem found, String hiddenCode, PageVisit visit) {
         OwnableItem item = found.seenIn(visit.browserSecret());
         if (item.verdict().isOpenedByOthers() && isRight(item, hiddenCode)) {
             unsealing.countIfUsedAgain(item, visit);
@@ -65,6 +68,6 @@ public class HiddenCodeService {
     }
 
     private boolean isRight(OwnableItem item, String hiddenCode) {
-        return claiming.checkHiddenCode(item, hiddenCode) instanceof OwnerAnswer.Granted;
+        return itemClaimService.checkHiddenCode(item, hiddenCode) instanceof OwnerAnswer.Granted;
     }
 }

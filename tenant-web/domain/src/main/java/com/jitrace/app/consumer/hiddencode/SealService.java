@@ -2,11 +2,11 @@ package com.jitrace.app.consumer.hiddencode;
 
 import com.jitrace.app.consumer.campaign.VoucherService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.ownership.OwnableItems;
+import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -21,30 +21,30 @@ import java.util.Optional;
 public class SealService {
 
     private final UnitOfWork unitOfWork;
-    private final Catalogue catalogue;
+    private final ProductCatalogue productCatalogue;
     private final VoucherService vouchers;
     private final UnsealingRepository unsealings;
     private final UnsealingService unsealing;
-    private final OwnableItems items;
+    private final OwnableItemFinder ownableItemFinder;
 
     @Inject
     SealService(
             UnitOfWork unitOfWork,
-            Catalogue catalogue,
+            ProductCatalogue productCatalogue,
             VoucherService vouchers,
             UnsealingRepository unsealings,
             UnsealingService unsealing,
-            OwnableItems items) {
+            OwnableItemFinder ownableItemFinder) {
         this.unitOfWork = unitOfWork;
-        this.catalogue = catalogue;
+        this.productCatalogue = productCatalogue;
         this.vouchers = vouchers;
         this.unsealings = unsealings;
         this.unsealing = unsealing;
-        this.items = items;
+        this.ownableItemFinder = ownableItemFinder;
     }
 
     public boolean isWatched(String productId) {
-        return catalogue
+        return productCatalogue
                 .find(unitOfWork.user().organisation(), productId)
                 .filter(Product::recordsUnsealing)
                 .isPresent();
@@ -54,7 +54,7 @@ public class SealService {
     @Allowed(Role.BRAND_ADMIN)
     public boolean setWatched(String productId, boolean watched) {
         OrganisationId brand = unitOfWork.user().organisation();
-        if (catalogue.find(brand, productId).isEmpty()) {
+        if (productCatalogue.find(brand, productId).isEmpty()) {
             return false;
         }
         if (watched) {
@@ -63,7 +63,7 @@ public class SealService {
                 return true;
             });
         }
-        catalogue.setRecordsUnsealing(brand, productId, watched);
+        productCatalogue.setRecordsUnsealing(brand, productId, watched);
         return true;
     }
 
@@ -81,7 +81,8 @@ public class SealService {
     }
 
     private Optional<OwnableItem> opened(String ref, int index) {
-        return items.findOwn(unitOfWork.user().organisation(), ref, index)
+        return ownableItemFinder
+                .findOwn(unitOfWork.user().organisation(), ref, index)
                 .filter(item -> item.verdict().unsealing().isPresent());
     }
 }

@@ -1,19 +1,19 @@
 package com.jitrace.app.consumer.hiddencode;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.scananalysis.CountingChecks;
+import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
-import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.unsealing.ItemOpened;
 import com.jitrace.app.consumer.unsealing.Unsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
 import com.jitrace.app.consumer.unsealing.UnsealingWithdrawn;
 import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ItemState;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -29,30 +29,30 @@ class UnsealingService {
     private final Databases databases;
     private final UnsealingRepository unsealings;
     private final UnsealingStepRepository steps;
-    private final CountingChecks counting;
-    private final Events events;
+    private final CheckCountWorker checkCountWorker;
+    private final EventPublisher eventPublisher;
 
     @Inject
     UnsealingService(
             Databases databases,
             UnsealingRepository unsealings,
             UnsealingStepRepository steps,
-            CountingChecks counting,
-            Events events) {
+            CheckCountWorker checkCountWorker,
+            EventPublisher eventPublisher) {
         this.databases = databases;
         this.unsealings = unsealings;
         this.steps = steps;
-        this.counting = counting;
-        this.events = events;
+        this.checkCountWorker = checkCountWorker;
+        this.eventPublisher = eventPublisher;
     }
 
     /** Only the first use of the hidden code is recorded. It also counts as a check at its place, by which diverted goods are found. */
-    void record(OwnableItem item, CheckLocation location, Visit visit) {
+    void record(OwnableItem item, CheckLocation location, PageVisit visit) {
         countIfUsedAgain(item, visit);
         Verdict.Standing standing = item.verdict().standing();
         if (standing.seal().isIntact() && WITH_BUYERS.contains(standing.status())) {
             ItemWay way = item.checked().way();
-            String area = Divisions.city(location.area());
+            String area = AdministrativeDivisions.city(location.area());
             String day = TimeZones.day(item.now(), location.isEmpty() ? way.lastRegion() : location.region())
                     .toString();
             Unsealing first = new Unsealing(
@@ -62,7 +62,7 @@ class UnsealingService {
                     Unsealing.hashOf(visit.browserSecret(), item.verdict().code()));
             if (databases.inTransaction(
                     item.issued().brand(), () -> add(item, first, way.withPartner() ? way.holder() : ""))) {
-                counting.count(item.checked(), visit, location);
+                checkCountWorker.count(item.checked(), visit, location);
             }
         }
     }
@@ -72,7 +72,7 @@ class UnsealingService {
         boolean added = unsealings.addFirst(issued.ref(), issued.index(), first, partner);
         if (added) {
             steps.addOpened(item, first);
-            events.publish(new ItemOpened(
+            eventPublisher.publish(new ItemOpened(
                     issued.ref(),
                     issued.index(),
                     issued.productId(),
@@ -84,9 +84,9 @@ class UnsealingService {
         return added;
     }
 
-    void countIfUsedAgain(OwnableItem item, Visit visit) {
+    void countIfUsedAgain(OwnableItem item, PageVisit visit) {
         if (item.verdict().isOpenedByOthers()) {
-            counting.countUsedAgain(item.checked(), visit);
+            checkCountWorker.countUsedAgain(item.checked(), visit);
         }
     }
 
@@ -95,7 +95,7 @@ class UnsealingService {
         databases.inTransaction(issued.brand(), () -> {
             unsealings.withdraw(issued.ref(), issued.index());
             steps.addWithdrawn(item);
-            events.publish(new UnsealingWithdrawn(issued.ref(), issued.index(), account, item.now()));
+            eventPublisher.publish(new UnsealingWithdrawn(issued.ref(), issued.index(), account, item.now()));
             return true;
         });
     }

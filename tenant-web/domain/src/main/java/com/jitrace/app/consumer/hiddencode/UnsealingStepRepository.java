@@ -4,9 +4,9 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.unsealing.Unsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingStep;
 import com.jitrace.app.consumer.verification.CityText;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Details;
@@ -20,22 +20,22 @@ import java.util.Optional;
 class UnsealingStepRepository {
 
     private final Outbox outbox;
-    private final Commitments commitments;
+    private final CommitmentFactory commitmentFactory;
 
     @Inject
-    UnsealingStepRepository(Outbox outbox, Commitments commitments) {
+    UnsealingStepRepository(Outbox outbox, CommitmentFactory commitmentFactory) {
         this.outbox = outbox;
-        this.commitments = commitments;
+        this.commitmentFactory = commitmentFactory;
     }
 
     void addOpened(OwnableItem item, Unsealing unsealing) {
-        String region = Areas.region(unsealing.area());
+        String region = AreaHierarchy.region(unsealing.area());
         Details details = Details.none();
         if (Regions.known(region)) {
-            String commitment = commitments.createCommitment(CanonicalJson.EMPTY
+            String commitment = commitmentFactory.createCommitment(CanonicalJson.EMPTY
                     .with("city", CityText.of(unsealing.area()))
                     .with("day", unsealing.openedOn()));
-            details = details.withPlace(new Place(Areas.country(region), region, Optional.of(commitment)));
+            details = details.withPlace(new Place(AreaHierarchy.country(region), region, Optional.of(commitment)));
         }
         add(item, UnsealingStep.OPENED, details);
     }

@@ -2,8 +2,8 @@ package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -26,7 +26,7 @@ class MessageWording {
     private final ReadModelQueries readModelQueries;
 
     private final DocumentRepository documentRepository;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final Databases databases;
     private final BrandNewsRepository brandNewsRepository;
     private final ProductRepository productRepository;
@@ -35,13 +35,13 @@ class MessageWording {
     MessageWording(
             ReadModelQueries readModelQueries,
             DocumentRepository documentRepository,
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             Databases databases,
             BrandNewsRepository brandNewsRepository,
             ProductRepository productRepository) {
         this.readModelQueries = readModelQueries;
         this.documentRepository = documentRepository;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.databases = databases;
         this.brandNewsRepository = brandNewsRepository;
         this.productRepository = productRepository;
@@ -49,12 +49,12 @@ class MessageWording {
 
     /** Leaves out messages about a recall that is not in force. */
     List<WordedMessage> word(OrganisationId brand, List<DueMessage> messages) {
-        String name = organisations.find(brand).orElseThrow().name();
+        String name = organisationDirectory.find(brand).orElseThrow().name();
         return databases.readOnly(brand, () -> {
             Map<List<Object>, Optional<Words>> known = new HashMap<>();
             List<WordedMessage> all = new ArrayList<>();
             for (DueMessage message : messages) {
-                Contact to = message.to();
+                OwnerContact to = message.to();
                 known.computeIfAbsent(
                                 List.of(message.topic(), to.item().batch(), to.language()),
                                 first -> words(name, message.topic(), to))
@@ -64,7 +64,7 @@ class MessageWording {
         });
     }
 
-    private Optional<Words> words(String brand, Topic topic, Contact to) {
+    private Optional<Words> words(String brand, MessageTopic topic, OwnerContact to) {
         Texts text = Texts.in(to.language());
         String key = "owner-message." + topic.kind();
         String product = readModelQueries
@@ -75,8 +75,8 @@ class MessageWording {
         return switch (topic.kind()) {
             case RECALL ->
                 readModelQueries.recallsInForce().stream()
-                        .filter(flag ->
-                                Topic.ofRecall(flag.blockTime(), flag.doc()).equals(topic))
+                        .filter(flag -> MessageTopic.ofRecall(flag.blockTime(), flag.doc())
+                                .equals(topic))
                         .findFirst()
                         .map(flag -> new Words(
                                 text.say(key, product), text.say(key + ".text", brand) + notice(flag, to.language())));

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.tenancy.RestoredLinks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertificationQueries;
@@ -44,7 +44,7 @@ class OwnerContactRepository implements RestoredLinks {
     }
 
     /** Oldest first. Those of former owners are left out, even before they are erased. */
-    private List<Contact> where(Sql condition) {
+    private List<OwnerContact> where(Sql condition) {
         return Sql.of("SELECT c.* FROM owner_contact c WHERE (?) AND NOT ? ORDER BY id", condition, OWNERSHIP_ENDED)
                 .list(session, OwnerContactRepository::contact);
     }
@@ -61,15 +61,15 @@ class OwnerContactRepository implements RestoredLinks {
                                 row.getLong("id"),
                                 new ItemName(row.getString("ref"), row.getInt("item_index")),
                                 row.getString("recipient"),
-                                Contact.Medium.valueOf(row.getString("medium"))));
+                                OwnerContact.Medium.valueOf(row.getString("medium"))));
     }
 
-    private static Contact contact(ResultSet row) throws SQLException {
-        return new Contact(
+    private static OwnerContact contact(ResultSet row) throws SQLException {
+        return new OwnerContact(
                 row.getLong("id"),
                 new ItemName(row.getString("ref"), row.getInt("item_index")),
                 row.getString("code"),
-                Contact.Medium.valueOf(row.getString("medium")),
+                OwnerContact.Medium.valueOf(row.getString("medium")),
                 row.getString("address"),
                 row.getString("recipient"),
                 row.getString("token"),
@@ -79,19 +79,19 @@ class OwnerContactRepository implements RestoredLinks {
     }
 
     /** Adds a contact of the item's present owner. It takes over the confirmation of the same recipient, and the owner's choice of news. */
-    Contact add(
+    OwnerContact add(
             OwnableItem item,
-            Contact.Medium medium,
+            OwnerContact.Medium medium,
             String address,
             String recipient,
             Language language,
             String newToken) {
         eraseOfFormerOwners(item.name());
-        Optional<Contact> known =
+        Optional<OwnerContact> known =
                 where(Sql.of("recipient = ?", recipient)).stream().findFirst();
-        boolean confirmed = medium == Contact.Medium.PUSH
-                || known.filter(Contact::confirmed).isPresent();
-        boolean news = where(about(item.name())).stream().anyMatch(Contact::news);
+        boolean confirmed = medium == OwnerContact.Medium.PUSH
+                || known.filter(OwnerContact::confirmed).isPresent();
+        boolean news = where(about(item.name())).stream().anyMatch(OwnerContact::news);
         long since = item.verdict().owner().orElseThrow().since().leafIndex();
         Sql.of(
                         "INSERT INTO owner_contact (ref, item_index, code, since_leaf, medium, address, recipient, token, language, confirmed, news, created_at) VALUES (?) ON DUPLICATE KEY UPDATE language = ?",
@@ -103,7 +103,7 @@ class OwnerContactRepository implements RestoredLinks {
                                 medium.name(),
                                 address,
                                 recipient,
-                                known.map(Contact::token).orElse(newToken),
+                                known.map(OwnerContact::token).orElse(newToken),
                                 language.stored(),
                                 confirmed,
                                 news,
@@ -115,10 +115,10 @@ class OwnerContactRepository implements RestoredLinks {
                 .getFirst();
     }
 
-    void keepNewest(ItemName item, Contact.Medium medium, int count) {
+    void keepNewest(ItemName item, OwnerContact.Medium medium, int count) {
         erase(where(Sql.of("? AND medium = ?", about(item), medium.name())).reversed().stream()
                 .skip(count)
-                .map(Contact::id)
+                .map(OwnerContact::id)
                 .toList());
     }
 
@@ -136,9 +136,9 @@ class OwnerContactRepository implements RestoredLinks {
     /** Gives the number of contacts that had the earlier push address. */
     int renewPushAddress(String earlier, String renewed) {
 
-        String recipient = Secrets.sha256(renewed);
-        List<Contact> contacts = where(Sql.of("medium = 'PUSH' AND recipient = ?", Secrets.sha256(earlier)));
-        for (Contact contact : contacts) {
+        String recipient = SecretTokens.sha256(renewed);
+        List<OwnerContact> contacts = where(Sql.of("medium = 'PUSH' AND recipient = ?", SecretTokens.sha256(earlier)));
+        for (OwnerContact contact : contacts) {
             if (where(Sql.of("? AND recipient = ?", about(contact.item()), recipient))
                     .isEmpty()) {
                 Sql.of(
@@ -154,7 +154,7 @@ class OwnerContactRepository implements RestoredLinks {
         return contacts.size();
     }
 
-    List<Contact> withToken(String token) {
+    List<OwnerContact> withToken(String token) {
         return where(Sql.of("token = ?", token));
     }
 
@@ -170,12 +170,12 @@ class OwnerContactRepository implements RestoredLinks {
         Sql.of("UPDATE owner_contact SET news = ? WHERE ?", wanted, about(item)).execute(session);
     }
 
-    void erase(ItemName item, Contact.Medium medium) {
+    void erase(ItemName item, OwnerContact.Medium medium) {
         Sql.of("DELETE FROM owner_contact WHERE ? AND medium = ?", about(item), medium.name())
                 .execute(session);
     }
 
-    List<Contact> ofRecipients(Collection<String> recipients) {
+    List<OwnerContact> ofRecipients(Collection<String> recipients) {
         return where(Sql.of("recipient IN (?)", recipients));
     }
 
@@ -214,7 +214,7 @@ class OwnerContactRepository implements RestoredLinks {
         Sql.of("DELETE FROM owner_contact WHERE recipient IN (?)", recipients).execute(session);
     }
 
-    List<Contact> ofItem(ItemName name) {
+    List<OwnerContact> ofItem(ItemName name) {
         return where(about(name));
     }
 }

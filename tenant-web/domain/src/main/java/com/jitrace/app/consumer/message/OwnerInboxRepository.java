@@ -32,7 +32,7 @@ class OwnerInboxRepository {
         Sql.of("""
                 SELECT ref, item_index, CASE WHEN MAX(state = 'PUSHED') THEN 'PUSHED' WHEN MAX(state = 'MAILED') THEN 'MAILED'
                   WHEN MAX(state = 'WAITING') THEN 'WAITING' ELSE 'FAILED' END AS outcome
-                FROM owner_message WHERE kind = 'RECALL' AND topic = ? GROUP BY ref, item_index""", Topic.of(recall).name()).stream(
+                FROM owner_message WHERE kind = 'RECALL' AND topic = ? GROUP BY ref, item_index""", MessageTopic.of(recall).name()).stream(
                 session,
                 row -> outcomes.merge(
                         row.getString("outcome"),
@@ -46,10 +46,10 @@ class OwnerInboxRepository {
                 outcomes.getOrDefault("FAILED", 0L));
     }
 
-    List<BrandNews> newsSentTo(List<Contact> contacts) {
+    List<BrandNews> newsSentTo(List<OwnerContact> contacts) {
         Sql received = Sql.of(
                 "id IN (SELECT topic FROM owner_message WHERE kind = 'NEWS' AND contact_id IN (?))",
-                contacts.stream().map(Contact::id).toList());
+                contacts.stream().map(OwnerContact::id).toList());
         return brandNewsRepository.newest(received);
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.message;
 import com.jitrace.app.organisation.background.Backoff;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -37,9 +37,9 @@ class OwnerMessageRepository {
         FAILED
     }
 
-    record Target(long contact, ItemName item, String recipient, Contact.Medium medium) {}
+    record Target(long contact, ItemName item, String recipient, OwnerContact.Medium medium) {}
 
-    private record Row(long id, Topic topic, long contact) {}
+    private record Row(long id, MessageTopic topic, long contact) {}
 
     private final OwnerContactRepository ownerContactRepository;
     private final Session session;
@@ -51,11 +51,11 @@ class OwnerMessageRepository {
     }
 
     /** Leaves out those that have this topic already. */
-    void add(Topic topic, List<Target> audience, long now) {
+    void add(MessageTopic topic, List<Target> audience, long now) {
         Map<String, Integer> letters = new HashMap<>();
         List<List<Object>> rows = new ArrayList<>();
         for (Target target : audience) {
-            int place = target.medium() == Contact.Medium.MAIL
+            int place = target.medium() == OwnerContact.Medium.MAIL
                     ? letters.computeIfAbsent(target.recipient(), first -> letters.size())
                     : 0;
             long delay = Duration.ofMinutes(place - place % LETTERS_AT_ONCE).toMillis() / LETTERS_A_MINUTE;
@@ -76,7 +76,7 @@ class OwnerMessageRepository {
     }
 
     long firstDueAt() {
-        return Sql.of("SELECT COALESCE(MIN(due_at), ?) FROM owner_message WHERE state = 'WAITING'", Chore.NEVER)
+        return Sql.of("SELECT COALESCE(MIN(due_at), ?) FROM owner_message WHERE state = 'WAITING'", ScheduledTask.NEVER)
                 .number(session);
     }
 
@@ -90,16 +90,16 @@ class OwnerMessageRepository {
                         "SELECT recipient FROM owner_contact WHERE id IN (?)",
                         rows.stream().map(Row::contact).toList())
                 .texts(session);
-        Map<Long, Contact> contacts = ownerContactRepository.ofRecipients(recipients).stream()
-                .collect(Collectors.toMap(Contact::id, contact -> contact));
+        Map<Long, OwnerContact> contacts = ownerContactRepository.ofRecipients(recipients).stream()
+                .collect(Collectors.toMap(OwnerContact::id, contact -> contact));
         rows.addAll(due(now, Sql.of("AND contact_id IN (?)", contacts.keySet())));
         change(rows.stream().map(Row::id).toList(), Sql.of("due_at = ?", WorkKind.OWNER_MESSAGES.leaseEnd(now)));
 
         Map<List<Object>, DueMessage> messages = new LinkedHashMap<>();
         List<Long> unwanted = new ArrayList<>();
         for (Row row : rows) {
-            Contact contact = contacts.get(row.contact());
-            if (contact == null || (row.topic().kind() == Topic.Kind.NEWS && !contact.news())) {
+            OwnerContact contact = contacts.get(row.contact());
+            if (contact == null || (row.topic().kind() == MessageTopic.Kind.NEWS && !contact.news())) {
                 unwanted.add(row.id());
             } else {
                 DueMessage message = messages.computeIfAbsent(
@@ -122,7 +122,8 @@ class OwnerMessageRepository {
                         session,
                         row -> new Row(
                                 row.getLong("id"),
-                                new Topic(Topic.Kind.valueOf(row.getString("kind")), row.getString("topic")),
+                                new MessageTopic(
+                                        MessageTopic.Kind.valueOf(row.getString("kind")), row.getString("topic")),
                                 row.getLong("contact_id")));
     }
 

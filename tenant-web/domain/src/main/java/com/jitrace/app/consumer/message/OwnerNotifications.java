@@ -2,8 +2,8 @@ package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.consumer.ownership.TakerReady;
 import com.jitrace.app.consumer.service.ServiceRecorded;
+import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.recall.RecallCoverage;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Turns a brand's events into messages to owners, and erases the contacts of an ownership that has ended. */
 @ApplicationScoped
-class OwnerNotifications implements Subscriber {
+class OwnerNotifications implements DomainEventListener {
     private static final String ENTRY = "entry.";
     private static final String RECALL = ENTRY + "recall";
     private static final String NEW_KEY = ENTRY + "recover-notice";
@@ -32,7 +32,7 @@ class OwnerNotifications implements Subscriber {
 
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
-    private final SendingOwnerMessages sending;
+    private final OwnerMessageWorker ownerMessageWorker;
     private final OwnerContactRepository ownerContactRepository;
     private final RecallQueries recallQueries;
 
@@ -40,12 +40,12 @@ class OwnerNotifications implements Subscriber {
     OwnerNotifications(
             Databases databases,
             ReadModelQueries readModelQueries,
-            SendingOwnerMessages sending,
+            OwnerMessageWorker ownerMessageWorker,
             OwnerContactRepository ownerContactRepository,
             RecallQueries recallQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
-        this.sending = sending;
+        this.ownerMessageWorker = ownerMessageWorker;
         this.ownerContactRepository = ownerContactRepository;
         this.recallQueries = recallQueries;
     }
@@ -81,19 +81,24 @@ class OwnerNotifications implements Subscriber {
         switch (event.type()) {
             case RECALL -> tellOfRecalls(event.as(EntryCertified.class).blockTime());
             case NEW_KEY ->
-                event.as(EntryCertified.class).ranges().forEach(item -> tell(Topic.Kind.NEW_KEY, event.key(), item));
+                event.as(EntryCertified.class)
+                        .ranges()
+                        .forEach(item -> tell(MessageTopic.Kind.NEW_KEY, event.key(), item));
             case DISPUTE ->
-                event.as(EntryCertified.class).ranges().forEach(item -> tell(Topic.Kind.DISPUTE, event.key(), item));
+                event.as(EntryCertified.class)
+                        .ranges()
+                        .forEach(item -> tell(MessageTopic.Kind.DISPUTE, event.key(), item));
             case ServiceRecorded.TYPE ->
                 tell(
-                        Topic.Kind.SERVICE,
+                        MessageTopic.Kind.SERVICE,
                         event.key(),
                         event.as(ServiceRecorded.class).item());
             case OwnersRecordsLost.TYPE ->
-                sending.add(new Topic(Topic.Kind.RESTORE, event.key()), ownerContactRepository.everyone());
+                ownerMessageWorker.add(
+                        new MessageTopic(MessageTopic.Kind.RESTORE, event.key()), ownerContactRepository.everyone());
             case TakerReady.TYPE -> {
                 TakerReady ready = event.as(TakerReady.class);
-                tell(Topic.Kind.TAKER_READY, Long.toString(ready.notAfter()), ready.item());
+                tell(MessageTopic.Kind.TAKER_READY, Long.toString(ready.notAfter()), ready.item());
             }
             default ->
                 event.as(EntryCertified.class)
@@ -102,14 +107,15 @@ class OwnerNotifications implements Subscriber {
         }
     }
 
-    private void tell(Topic.Kind kind, String topic, String item) {
-        sending.add(new Topic(kind, topic), ownerContactRepository.audienceOfItem(ItemName.parse(item)));
+    private void tell(MessageTopic.Kind kind, String topic, String item) {
+        ownerMessageWorker.add(
+                new MessageTopic(kind, topic), ownerContactRepository.audienceOfItem(ItemName.parse(item)));
     }
 
     private void tellOfRecalls(long blockTime) {
         for (RecallCoverage recall : recallQueries.coverages(flag -> flag.blockTime() == blockTime)) {
-            sending.add(
-                    Topic.of(recall),
+            ownerMessageWorker.add(
+                    MessageTopic.of(recall),
                     ownerContactRepository.audienceOfBatches(recall.items().keySet()).stream()
                             .filter(target -> recall.covers(target.item()))
                             .toList());

@@ -3,8 +3,8 @@ package com.jitrace.app.consumer.message;
 import com.jitrace.app.consumer.push.PushAddress;
 import com.jitrace.app.consumer.push.PushMessage;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.organisation.mail.Letter;
-import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.organisation.mail.MailContent;
+import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.text.Texts;
 import java.util.List;
 
@@ -30,11 +30,11 @@ record WordedMessage(DueMessage due, String title, String body) {
         return text.replaceAll("\\p{Cntrl}", " ");
     }
 
-    Letter asLetter(String site) {
-        Contact to = due.to();
+    MailContent asLetter(String site) {
+        OwnerContact to = due.to();
         Texts text = Texts.in(to.language());
-        return new Letter(
-                new Recipient(to.address(), to.language()),
+        return new MailContent(
+                new MailRecipient(to.address(), to.language()),
                 "owner." + due.topic().kind(),
                 due.link(),
                 List.of(

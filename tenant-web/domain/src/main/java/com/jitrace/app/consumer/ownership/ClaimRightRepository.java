@@ -9,7 +9,7 @@ import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import org.hibernate.Session;
 
-/** Who may register an item, where its hidden code alone does not decide. Use it within {@link OwnerRelay#alone}. */
+/** Who may register an item, where its hidden code alone does not decide. Use it within {@link OwnerActSubmitter#alone}. */
 @Dependent
 public class ClaimRightRepository implements RestoredLinks {
     private final Session session;

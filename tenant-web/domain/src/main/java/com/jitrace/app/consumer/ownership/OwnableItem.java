@@ -4,7 +4,7 @@ import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.chain.entry.ItemName;
 import com.jitrace.chain.signing.PublicKey;
 import java.nio.charset.StandardCharsets;
@@ -42,11 +42,11 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
     }
 
     public long sequence() {
-        return Owner.sequence(verdict.events());
+        return ItemOwnership.sequence(verdict.events());
     }
 
     public boolean isStolen() {
-        return verdict.owner().filter(Owner::stolen).isPresent();
+        return verdict.owner().filter(ItemOwnership::stolen).isPresent();
     }
 
     /** The shop's entry by which the item is sold now. */
@@ -72,12 +72,12 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
                 .isPresent();
     }
 
-    OwnerAnswer<Owner> owner() {
+    OwnerAnswer<ItemOwnership> owner() {
         return verdict.owner().map(OwnerAnswer::of).orElseGet(OwnerRefusal.NO_OWNER::answer);
     }
 
     /** The owner, if the request is the owner's, is for this act, and ends within the given time. */
-    public OwnerAnswer<Owner> askedBy(String act, OwnerRequest request, Duration validMax) {
+    public OwnerAnswer<ItemOwnership> askedBy(String act, OwnerRequest request, Duration validMax) {
         if (!isTimely(request, validMax)) {
             return OwnerRefusal.TIME.answer();
         }
@@ -95,7 +95,7 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
             return OwnerRefusal.TIME.answer();
         }
         byte[] message = request.signed(act, chain, name(), "").getBytes(StandardCharsets.UTF_8);
-        return Owner.lastClaim(verdict.events(), key -> isSigned(key, message, request.sig()))
+        return ItemOwnership.lastClaim(verdict.events(), key -> isSigned(key, message, request.sig()))
                 .map(OwnerAnswer::of)
                 .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
     }
@@ -104,7 +104,7 @@ public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checke
         return now() <= request.notAfter() && request.notAfter() <= now() + validMax.toMillis();
     }
 
-    OwnerAnswer<Owner> signedByOwner(byte[] message, String sig) {
+    OwnerAnswer<ItemOwnership> signedByOwner(byte[] message, String sig) {
         return owner().then(owner ->
                 isSigned(owner.key(), message, sig) ? OwnerAnswer.of(owner) : OwnerRefusal.SIGNATURE.answer());
     }

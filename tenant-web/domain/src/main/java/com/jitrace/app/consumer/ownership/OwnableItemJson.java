@@ -2,10 +2,10 @@ package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.json.JsonFactory;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import jakarta.json.JsonObject;
@@ -28,7 +28,8 @@ public final class OwnableItemJson {
                 .add("waiting", waiting)
                 .add(
                         "handedOnBy",
-                        JsonFactory.array(Owner.handedOnBy(item.verdict().events())))
+                        JsonFactory.array(
+                                ItemOwnership.handedOnBy(item.verdict().events())))
                 .build();
     }
 
@@ -40,7 +41,7 @@ public final class OwnableItemJson {
     /** Without the code, for readers of a proof link. */
     public static JsonObjectBuilder of(OwnableItem item, Language language) {
         Verdict verdict = item.verdict();
-        Wording wording = new Wording(verdict, Texts.in(language));
+        VerdictWording wording = new VerdictWording(verdict, Texts.in(language));
         JsonObjectBuilder json = JsonFactory.object()
                 .add("chain", item.chain())
                 .add("item", item.id())
@@ -66,13 +67,13 @@ public final class OwnableItemJson {
         Purchase.firstDay(item).ifPresent(day -> json.add("firstDay", day.toString()));
         verdict.owner().ifPresent(owner -> json.add("owner", VerdictJson.owner(owner)));
         verdict.owner()
-                .map(Owner::registration)
+                .map(ItemOwnership::registration)
                 .ifPresent(registration -> registration.disputedAt().ifPresent(since -> {
                     JsonObjectBuilder dispute = JsonFactory.object().add("since", since);
                     registration.voidableFrom().ifPresent(from -> dispute.add("voidableFrom", from));
                     json.add("dispute", dispute);
                 }));
-        ClaimingItems.obstacle(verdict).ifPresent(why -> json.add("notClaimable", why.name()));
+        ItemClaimService.obstacle(verdict).ifPresent(why -> json.add("notClaimable", why.name()));
         return json;
     }
 }

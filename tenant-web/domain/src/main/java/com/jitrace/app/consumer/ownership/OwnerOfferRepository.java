@@ -18,7 +18,7 @@ class OwnerOfferRepository implements RestoredLinks {
         this.session = session;
     }
 
-    Optional<HandingOn.OpenOffer> findOpen(OwnableItem item) {
+    Optional<HandoverService.OpenOffer> findOpen(OwnableItem item) {
         return Sql.of(
                         "SELECT invite, not_after, offer_sig, taker_key, by_invite, by_taker FROM owner_offer"
                                 + " WHERE item = ? AND owner_sequence = ? AND not_after >= ?",
@@ -27,11 +27,11 @@ class OwnerOfferRepository implements RestoredLinks {
                         item.now())
                 .list(
                         session,
-                        row -> new HandingOn.OpenOffer(
+                        row -> new HandoverService.OpenOffer(
                                 row.getString("invite"),
                                 row.getLong("not_after"),
                                 row.getString("offer_sig"),
-                                new HandingOn.Acceptance(
+                                new HandoverService.Acceptance(
                                         row.getString("taker_key"),
                                         row.getString("by_invite"),
                                         row.getString("by_taker"))))
@@ -54,7 +54,7 @@ class OwnerOfferRepository implements RestoredLinks {
         Sql.of("DELETE FROM owner_offer WHERE item = ?", item).execute(session);
     }
 
-    void setTaker(HandingOn.Acceptance taker, String item) {
+    void setTaker(HandoverService.Acceptance taker, String item) {
         Sql.of(
                         "UPDATE owner_offer SET taker_key = ?, by_invite = ?, by_taker = ? WHERE item = ?",
                         taker.key(),

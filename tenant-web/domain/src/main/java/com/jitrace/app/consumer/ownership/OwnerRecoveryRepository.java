@@ -7,7 +7,7 @@ import org.hibernate.Session;
 import org.hibernate.annotations.processing.Find;
 import org.hibernate.annotations.processing.HQL;
 
-/** The recoveries in the open database. Change them within {@link OwnerRelay#alone}, which locks their item. */
+/** The recoveries in the open database. Change them within {@link OwnerActSubmitter#alone}, which locks their item. */
 interface OwnerRecoveryRepository {
     Session session();
 

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.outbox.OutboxMessage;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import org.hibernate.Session;
@@ -18,9 +18,9 @@ public class OwnershipQueries {
 
     /** Whether an announcement is neither refused nor shown by the item yet. */
     public boolean isOnItsWay(long outboxId, OwnableItem item) {
-        OutboxRow announcement = session.find(OutboxRow.class, outboxId);
+        OutboxMessage announcement = session.find(OutboxMessage.class, outboxId);
         return announcement != null
-                && announcement.state() != OutboxRow.State.REFUSED
+                && announcement.state() != OutboxMessage.State.REFUSED
                 && (announcement.height() == 0
                         || announcement.height() > item.verdict().record().height());
     }

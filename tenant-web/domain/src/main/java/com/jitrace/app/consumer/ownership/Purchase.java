@@ -1,9 +1,9 @@
 package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.consumer.verification.CityText;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Cities;
-import com.jitrace.app.geo.Divisions;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public record Purchase(String region, String city, LocalDate day) {
     Optional<OwnerRefusal> fault(OwnableItem item) {
-        if (!Areas.knownOnChain(region) || publicCity().isEmpty()) {
+        if (!AreaHierarchy.knownOnChain(region) || publicCity().isEmpty()) {
             return Optional.of(OwnerRefusal.PLACE);
         }
 
@@ -33,7 +33,9 @@ public record Purchase(String region, String city, LocalDate day) {
                 || Cities.named(city).stream()
                         .anyMatch(known ->
                                 known.region().equals(region) && known.name().equals(city));
-        return listed ? Optional.of(city) : Divisions.of(region, city).map(CityText::of);
+        return listed
+                ? Optional.of(city)
+                : AdministrativeDivisions.of(region, city).map(CityText::of);
     }
 
     /** A day before the release, as the last one is a day after today: the buyer's day is not that of UTC. */

@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.ownership;
 
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
-import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -56,13 +56,13 @@ public class RecoveryCase {
 
     /** @param isOnItsWay whether the announcement in a row of the outbox can still reach the item */
     Stage stage(OwnableItem ownable, LongPredicate isOnItsWay) {
-        Optional<Owner> owner = ownable.verdict().owner();
+        Optional<ItemOwnership> owner = ownable.verdict().owner();
         if (owner.filter(now -> now.key().equals(newKey)).isPresent()) {
             return Stage.DONE;
         } else if (decision != Stage.ANNOUNCED) {
             return decision;
         }
-        return owner.flatMap(Owner::recovery)
+        return owner.flatMap(ItemOwnership::recovery)
                 .filter(announced -> announced.key().equals(newKey))
                 .map(announced -> announced.from() <= ownable.now() ? Stage.DUE : Stage.ANNOUNCED)
                 .orElseGet(() -> isOnItsWay.test(outboxId) ? Stage.ANNOUNCED : Stage.STOPPED);

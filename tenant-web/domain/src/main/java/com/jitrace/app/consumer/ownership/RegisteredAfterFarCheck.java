@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
-import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.organisation.event.DomainEvent;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,7 +16,7 @@ public record RegisteredAfterFarCheck(RegisteredFarAway check) implements Domain
     /** After that, a sold item can have travelled anywhere. */
     private static final Duration SINCE_SALE_MAX = Duration.ofHours(12);
 
-    static Optional<RegisteredAfterFarCheck> of(OwnableItem item, History history) {
+    static Optional<RegisteredAfterFarCheck> of(OwnableItem item, CheckHistory history) {
         if (item.recordedSale()
                 .filter(sale -> item.now() - sale.happenedAt() > SINCE_SALE_MAX.toMillis())
                 .isPresent()) {

@@ -2,8 +2,8 @@ package com.jitrace.app.consumer.pagefact;
 
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackField;
-import com.jitrace.app.goods.media.kind.Kind;
-import com.jitrace.app.text.Amount;
+import com.jitrace.app.goods.media.kind.MediaKind;
+import com.jitrace.app.text.ByteSizeFormat;
 import com.jitrace.app.text.Texts;
 import com.jitrace.spi.packfile.Fact;
 import com.jitrace.spi.packfile.StepDefinition;
@@ -24,7 +24,7 @@ public record PageFact(
      * @param address its path on this site
      * @param isOfOneItem whether it is attached to this item alone; never a step's file, which may be a photographed report
      */
-    public record File(Kind kind, long bytes, String address, boolean isOfOneItem) {}
+    public record File(MediaKind kind, long bytes, String address, boolean isOfOneItem) {}
 
     /** Like {@code last.test.passed}. */
     public String name() {
@@ -37,7 +37,8 @@ public record PageFact(
 
     /** Whether the buyer can compare it with the item. */
     public boolean isPictureOfItem() {
-        return file.filter(one -> one.kind() == Kind.JPEG && one.isOfOneItem()).isPresent();
+        return file.filter(one -> one.kind() == MediaKind.JPEG && one.isOfOneItem())
+                .isPresent();
     }
 
     /** A result has the name of its step, and a value has it in front. */
@@ -57,7 +58,7 @@ public record PageFact(
 
     /** The value in words; of a file, its kind and size. */
     public String text(Texts text) {
-        return file.map(one -> one.kind().label() + ", " + Amount.ofBytes(one.bytes()))
+        return file.map(one -> one.kind().label() + ", " + ByteSizeFormat.ofBytes(one.bytes()))
                 .or(() -> fact.field()
                         .map(field -> new PackField(
                                         rules.description(), rules.pack().attribute(field))

@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.pagefact;
 
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.goods.context.RecordedStepQueries;
-import com.jitrace.app.goods.media.MediaCleanupRepository;
+import com.jitrace.app.goods.media.MediaFileQueries;
 import com.jitrace.app.supply.attachment.FileAttachment;
 import com.jitrace.app.supply.attachment.HeldFileQueries;
 import com.jitrace.app.sync.readmodel.ItemEvent;
@@ -21,16 +21,16 @@ public class PageFactQueries {
     static final int FILES_MAX = 6;
 
     private final RecordedStepQueries.Factory recordedStepQueriesFactory;
-    private final MediaCleanupRepository mediaCleanupRepository;
+    private final MediaFileQueries mediaFileQueries;
     private final HeldFileQueries heldFileQueries;
 
     @Inject
     PageFactQueries(
             RecordedStepQueries.Factory recordedStepQueriesFactory,
-            MediaCleanupRepository mediaCleanupRepository,
+            MediaFileQueries mediaFileQueries,
             HeldFileQueries heldFileQueries) {
         this.recordedStepQueriesFactory = recordedStepQueriesFactory;
-        this.mediaCleanupRepository = mediaCleanupRepository;
+        this.mediaFileQueries = mediaFileQueries;
         this.heldFileQueries = heldFileQueries;
     }
 
@@ -100,7 +100,7 @@ public class PageFactQueries {
     }
 
     private Optional<PageFact.File> file(String hash, String folder, boolean isOfOneItem) {
-        return Optional.ofNullable(mediaCleanupRepository.findAll(List.of(hash)).get(hash))
+        return Optional.ofNullable(mediaFileQueries.findAll(List.of(hash)).get(hash))
                 .map(file -> new PageFact.File(
                         file.kind(),
                         file.bytes(),

@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.pagefact;
 
-import com.jitrace.app.extension.EnabledPacks;
-import com.jitrace.app.goods.media.MediaCleanupRepository;
+import com.jitrace.app.extension.EnabledPackCache;
 import com.jitrace.app.goods.media.MediaFile;
+import com.jitrace.app.goods.media.MediaFileQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,29 +14,28 @@ import java.util.Optional;
 @ApplicationScoped
 public class PageFileService {
     private final Databases databases;
-    private final EnabledPacks packs;
+    private final EnabledPackCache enabledPackCache;
     private final PageFactQueries pageFactQueries;
-    private final MediaCleanupRepository mediaCleanupRepository;
+    private final MediaFileQueries mediaFileQueries;
 
     @Inject
     PageFileService(
             Databases databases,
-            EnabledPacks packs,
+            EnabledPackCache enabledPackCache,
             PageFactQueries pageFactQueries,
-            MediaCleanupRepository mediaCleanupRepository) {
+            MediaFileQueries mediaFileQueries) {
         this.databases = databases;
-        this.packs = packs;
+        this.enabledPackCache = enabledPackCache;
         this.pageFactQueries = pageFactQueries;
-        this.mediaCleanupRepository = mediaCleanupRepository;
+        this.mediaFileQueries = mediaFileQueries;
     }
 
     public Optional<MediaFile> find(OrganisationId brand, String ref, int index, String hash) {
         return databases.readOnly(
                 brand,
-                () -> pageFactQueries.of(packs.of().own(), ref, index).stream()
+                () -> pageFactQueries.of(enabledPackCache.of().own(), ref, index).stream()
                         .filter(fact -> fact.file().isPresent() && fact.value().equals(hash))
                         .findFirst()
-                        .map(fact ->
-                                mediaCleanupRepository.findAll(List.of(hash)).get(hash)));
+                        .map(fact -> mediaFileQueries.findAll(List.of(hash)).get(hash)));
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.push;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.organisation.key.Sealing;
+import com.jitrace.app.organisation.key.SecretSealer;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
@@ -36,7 +36,7 @@ public class PushIdentity {
     private static final int ORIGINS_MAX = 1_000;
 
     private final Databases databases;
-    private final Sealing sealing;
+    private final SecretSealer secretSealer;
     private final BaseUrl site;
     private final Clock clock;
     private final Cache<String, String> headers;
@@ -46,12 +46,12 @@ public class PushIdentity {
     @Inject
     PushIdentity(
             Databases databases,
-            Sealing sealing,
+            SecretSealer secretSealer,
             BaseUrl site,
             Clock clock,
             PushIdentityRepository pushIdentityRepository) {
         this.databases = databases;
-        this.sealing = sealing;
+        this.secretSealer = secretSealer;
         this.site = site;
         this.clock = clock;
         headers = Caffeine.newBuilder()
@@ -106,13 +106,13 @@ public class PushIdentity {
 
     private ECKey readOrCreate() {
         try {
-            String proposed = sealing.seal(
+            String proposed = secretSealer.seal(
                     KIND, ROW, new ECKeyGenerator(Curve.P_256).generate().toJSONString());
             String stored = databases.bookkeeping(() -> {
                 pushIdentityRepository.insertIfMissing(proposed);
                 return pushIdentityRepository.lockSealedKey();
             });
-            return ECKey.parse(sealing.open(KIND, ROW, stored));
+            return ECKey.parse(secretSealer.open(KIND, ROW, stored));
         } catch (JOSEException | ParseException e) {
             throw new IllegalStateException("the push key cannot be made or read", e);
         }

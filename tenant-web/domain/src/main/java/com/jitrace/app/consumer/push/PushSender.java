@@ -34,8 +34,8 @@ public class PushSender {
     }
 
     /** Returns within a minute, with the outcomes in the order of the messages. */
-    public List<PushOutcome> send(List<PushMessage> messages) {
-        return new PushRound(guard, messages.stream().map(this::request).toList()).run();
+    public List<PushResult> send(List<PushMessage> messages) {
+        return new PushBatchSender(guard, messages.stream().map(this::request).toList()).run();
     }
 
     private OutboundRequest request(PushMessage message) {

@@ -1,11 +1,11 @@
 package com.jitrace.app.consumer.report;
 
-import com.jitrace.app.consumer.scananalysis.Source;
+import com.jitrace.app.consumer.scananalysis.SourceNetwork;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -55,7 +55,7 @@ public class ProblemReportRepository {
         return Sql.of(
                         "SELECT COUNT(*) FROM problem_report WHERE status = 'NEW' AND source_hash = ? AND source_hash <> ?",
                         report.sourceHash(),
-                        Source.UNKNOWN_HASH)
+                        SourceNetwork.UNKNOWN_HASH)
                 .number(session);
     }
 
@@ -120,7 +120,7 @@ public class ProblemReportRepository {
 
     Optional<ProblemReport> findByToken(String token) {
         return session.createQuery("from ProblemReport r where r.tokenHash = :hash", ProblemReport.class)
-                .setParameter("hash", Reporting.hash(token))
+                .setParameter("hash", ProblemReportService.hash(token))
                 .uniqueResultOptional();
     }
 
@@ -179,7 +179,7 @@ public class ProblemReportRepository {
         return Sql.of(
                         "SELECT COALESCE(MIN(changed_at) + ?, ?) FROM problem_report WHERE erased = 0",
                         kept.toMillis(),
-                        Chore.NEVER)
+                        ScheduledTask.NEVER)
                 .number(session);
     }
 

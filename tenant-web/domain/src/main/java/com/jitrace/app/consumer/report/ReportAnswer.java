@@ -18,7 +18,7 @@ public class ReportAnswer {
     @SuppressWarnings("NullAway.Init")
     protected ReportAnswer() {}
 
-    ReportAnswer(String reportId, Answered answered) {
+    ReportAnswer(String reportId, ReportedVerdict answered) {
         this.reportId = reportId;
         this.language = answered.language();
         this.words = answered.words();
@@ -29,7 +29,7 @@ public class ReportAnswer {
         return reportId;
     }
 
-    Answered answered() {
-        return new Answered(language, words, bundle);
+    ReportedVerdict answered() {
+        return new ReportedVerdict(language, words, bundle);
     }
 }

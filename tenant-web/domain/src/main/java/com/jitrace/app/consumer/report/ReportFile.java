@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param answered empty when it was not stored, or is erased
  * @param photos in the order of their upload
  */
-public record ReportFile(ProblemReport report, Optional<Answered> answered, List<ReportPhoto> photos) {
+public record ReportFile(ProblemReport report, Optional<ReportedVerdict> answered, List<ReportPhoto> photos) {
     public ReportFile {
         photos = List.copyOf(photos);
     }

@@ -1,9 +1,9 @@
 package com.jitrace.app.consumer.report;
 
 import com.jitrace.app.consumer.verification.CityText;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.TypedPlace;
 import java.util.Optional;
 
@@ -17,8 +17,9 @@ public record ReportedPlace(CheckLocation location, String city) {
     public static Optional<ReportedPlace> read(String region, String city) {
         Optional<String> area = new TypedPlace(region, "")
                 .area()
-                .filter(named -> !named.equals(Areas.country(named)))
-                .map(named -> Divisions.of(Areas.region(named), city).orElse(named))
+                .filter(named -> !named.equals(AreaHierarchy.country(named)))
+                .map(named -> AdministrativeDivisions.of(AreaHierarchy.region(named), city)
+                        .orElse(named))
                 .or(() -> new TypedPlace(region, city).area())
                 .or(() -> new TypedPlace(region, "").area());
         if (area.isEmpty() && !region.isBlank()) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.reportpdf;
 
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Language;
@@ -43,7 +43,7 @@ record GivenAnswer(Map<String, String> texts, List<Check> checks, List<String> n
     }
 
     static GivenAnswer of(Verdict verdict, Language language) {
-        Wording wording = new Wording(verdict, Texts.in(language));
+        VerdictWording wording = new VerdictWording(verdict, Texts.in(language));
         Map<String, String> texts = new TreeMap<>();
         texts.put("state", verdict.state().name());
         texts.put("colour", wording.colour());

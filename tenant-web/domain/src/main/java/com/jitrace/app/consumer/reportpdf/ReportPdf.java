@@ -1,19 +1,19 @@
 package com.jitrace.app.consumer.reportpdf;
 
-import com.jitrace.app.consumer.report.Answered;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportFile;
 import com.jitrace.app.consumer.report.ReportPhoto;
 import com.jitrace.app.consumer.report.ReportWords;
+import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.pdf.About;
-import com.jitrace.app.pdf.Attachment;
-import com.jitrace.app.pdf.Colour;
-import com.jitrace.app.pdf.Mark;
-import com.jitrace.app.pdf.Paper;
-import com.jitrace.app.pdf.Photo;
+import com.jitrace.app.pdf.PdfAttachment;
+import com.jitrace.app.pdf.PdfColour;
+import com.jitrace.app.pdf.PdfDocument;
+import com.jitrace.app.pdf.PdfMetadata;
+import com.jitrace.app.pdf.PdfPhoto;
+import com.jitrace.app.pdf.PdfSymbol;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Minute;
+import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.app.text.Texts;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -28,8 +28,8 @@ import java.util.Optional;
  */
 final class ReportPdf {
     private static final String OPERATOR = "JiTrace";
-    private static final Map<String, Mark> MARKS =
-            Map.of("FITS", Mark.TICK, "DIFFERS", Mark.CROSS, "NOT_CHECKED", Mark.DASH);
+    private static final Map<String, PdfSymbol> MARKS =
+            Map.of("FITS", PdfSymbol.TICK, "DIFFERS", PdfSymbol.CROSS, "NOT_CHECKED", PdfSymbol.DASH);
     private static final int SENTENCES = 4;
 
     private final ReportFile file;
@@ -38,7 +38,7 @@ final class ReportPdf {
     private final String chainId;
     private final Texts text;
     private final Optional<GivenAnswer> answer;
-    private final Optional<Bundle> bundle;
+    private final Optional<VerdictBundle> bundle;
 
     ReportPdf(ReportFile file, ReportPdfRequest wanted, String chainId) {
         this.file = file;
@@ -48,16 +48,16 @@ final class ReportPdf {
         this.text = Texts.in(wanted.language());
         this.answer = file.answered().map(kept -> GivenAnswer.read(kept.words(), wanted.language()));
         this.bundle = file.answered()
-                .map(Answered::bundle)
+                .map(ReportedVerdict::bundle)
                 .filter(bytes -> bytes.length > 0)
-                .map(Bundle::read);
+                .map(VerdictBundle::read);
     }
 
     byte[] draw(Clock clock) {
         String title = text.say("paper.file-title", report.reference());
         Locale language = Locale.forLanguageTag(wanted.language().tag());
-        About about = new About(title, language, report.reportedAt(), OPERATOR);
-        try (Paper paper = Paper.begin(about, clock)) {
+        PdfMetadata about = new PdfMetadata(title, language, report.reportedAt(), OPERATOR);
+        try (PdfDocument paper = PdfDocument.begin(about, clock)) {
             paper.head(
                     text.say("paper.kicker", report.reference()),
                     text.say("paper.title"),
@@ -74,7 +74,7 @@ final class ReportPdf {
         }
     }
 
-    private void checked(Paper paper) {
+    private void checked(PdfDocument paper) {
         paper.heading(text.say("paper.checked"));
         fact(paper, "fact.product", said("product"));
         fact(paper, "fact.brand", said("domain").isEmpty() ? said("brand") : said("brand") + " · " + said("domain"));
@@ -85,14 +85,14 @@ final class ReportPdf {
                 answer.isPresent() ? said("code") : report.subject().serial());
         answer.ifPresent(given -> {
             fact(paper, "paper.place", said("place").isEmpty() ? text.say("paper.place-none") : said("place"));
-            fact(paper, "proof.checked", Minute.of(given.checkedAt()));
+            fact(paper, "proof.checked", MinuteFormat.of(given.checkedAt()));
             fact(paper, "answer.reference", said("reference"));
         });
         fact(paper, "proof.operator", OPERATOR);
     }
 
     /** Adds the verdict with the texts of that time, which later changes of texts or records do not affect. */
-    private void answered(Paper paper) {
+    private void answered(PdfDocument paper) {
         paper.heading(text.say("paper.answered"));
         if (answer.isEmpty()) {
             paper.paragraph(text.say(
@@ -101,13 +101,13 @@ final class ReportPdf {
         }
         GivenAnswer given = answer.get();
         paper.answer(
-                Colour.valueOf(said("colour").toUpperCase(Locale.ROOT)),
+                PdfColour.valueOf(said("colour").toUpperCase(Locale.ROOT)),
                 said("label"),
                 said("headline"),
                 said("advice"));
         given.checks()
                 .forEach(check -> paper.point(
-                        MARKS.getOrDefault(check.answer(), Mark.DASH),
+                        MARKS.getOrDefault(check.answer(), PdfSymbol.DASH),
                         text.say("mark." + check.answer()) + " " + check.words()));
         paper.gap();
         given.notes().forEach(paper::note);
@@ -123,13 +123,13 @@ final class ReportPdf {
     private Optional<Language> otherLanguage() {
         return file.answered()
                 .flatMap(kept -> Language.ofTag(kept.language()))
-                .filter(read -> !read.equals(wanted.language()) && About.canPrint(read.script()));
+                .filter(read -> !read.equals(wanted.language()) && PdfMetadata.canPrint(read.script()));
     }
 
-    private void reported(Paper paper) {
+    private void reported(PdfDocument paper) {
         ReportWords words = report.words();
         paper.heading(text.say("paper.reported"));
-        fact(paper, "report.when", Minute.of(report.reportedAt()));
+        fact(paper, "report.when", MinuteFormat.of(report.reportedAt()));
         fact(paper, "report.about", text.say("report.kind." + words.kind()));
         fact(paper, "paper.shop", words.shop());
         fact(paper, "paper.where", Regions.withCity(words.city(), words.region(), wanted.language()));
@@ -138,20 +138,20 @@ final class ReportPdf {
             paper.quote(words.details());
         }
         if (!file.photos().isEmpty()) {
-            List<Photo> photos = new ArrayList<>();
+            List<PdfPhoto> photos = new ArrayList<>();
             for (ReportPhoto photo : file.photos()) {
                 String name = text.say("report.photo-more", photos.size() + 1);
-                photos.add(new Photo(photo.content(), name + " · SHA-256 " + photo.hash(), name));
+                photos.add(new PdfPhoto(photo.content(), name + " · SHA-256 " + photo.hash(), name));
             }
             paper.photos(text.say("paper.photos-how"), photos);
         }
     }
 
-    private void became(Paper paper) {
+    private void became(PdfDocument paper) {
         String who = said("brand").isEmpty() ? OPERATOR : said("brand");
         paper.heading(text.say("paper.became"));
         fact(paper, "report.status", text.say("report.status." + report.status()));
-        fact(paper, "paper.changed", Minute.of(report.changedAt()));
+        fact(paper, "paper.changed", MinuteFormat.of(report.changedAt()));
         if (report.answer().isEmpty()) {
             fact(paper, "report.answer", text.say("paper.no-answer", who));
         } else {
@@ -163,35 +163,36 @@ final class ReportPdf {
         paper.note(text.say("paper.today"));
     }
 
-    private void says(Paper paper) {
+    private void says(PdfDocument paper) {
         paper.heading(text.say("paper.says"));
         for (int i = 1; i <= SENTENCES; i++) {
             paper.point("•", text.say("paper.says." + i));
         }
     }
 
-    private void check(Paper paper) {
+    private void check(PdfDocument paper) {
         paper.heading(text.say("paper.check"));
         if (bundle.isEmpty()) {
             paper.paragraph(text.say("paper.no-file"));
             return;
         }
-        Bundle proof = bundle.get();
-        paper.attach(new Attachment(Bundle.NAME, "application/json", proof.bytes(), text.say("paper.file-words")));
+        VerdictBundle proof = bundle.get();
+        paper.attach(
+                new PdfAttachment(VerdictBundle.NAME, "application/json", proof.bytes(), text.say("paper.file-words")));
         if (proof.checkpoint().isEmpty() || said("state").equals("UNKNOWN")) {
             String which = text.has("proof." + said("state")) ? said("state") : "UNAVAILABLE";
             paper.paragraph(text.say("proof." + which));
         }
-        paper.point("1", text.say("paper.step.1", Bundle.NAME));
+        paper.point("1", text.say("paper.step.1", VerdictBundle.NAME));
         paper.point("2", text.say("paper.step.2"));
         paper.point("3", text.say("paper.step.3", said("code"), said("state")));
         paper.gap();
-        paper.exact(text.say("paper.command"), "node jitrace-verifier.mjs " + Bundle.NAME + " " + chainId);
+        paper.exact(text.say("paper.command"), "node jitrace-verifier.mjs " + VerdictBundle.NAME + " " + chainId);
         paper.exact(text.say("paper.verifier"), wanted.places().verifier());
         paper.exact(
                 text.say("paper.hash-of", "jitrace-verifier.mjs"),
                 wanted.places().verifierHash());
-        paper.exact(text.say("paper.hash-of", Bundle.NAME), proof.sha256());
+        paper.exact(text.say("paper.hash-of", VerdictBundle.NAME), proof.sha256());
         paper.exact(text.say("paper.genesis"), chainId);
         proof.checkpoint().ifPresent(point -> {
             paper.exact(text.say("paper.origin"), point.origin());
@@ -204,7 +205,7 @@ final class ReportPdf {
         return answer.map(given -> given.text(name)).orElse("");
     }
 
-    private void fact(Paper paper, String label, String value) {
+    private void fact(PdfDocument paper, String label, String value) {
         if (!value.isEmpty()) {
             paper.fact(text.say(label), value);
         }

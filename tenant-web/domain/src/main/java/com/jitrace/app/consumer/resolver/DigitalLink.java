@@ -44,12 +44,12 @@ public record DigitalLink(List<Element> path, List<Element> attributes) {
         try {
             Matcher parts = ADDRESS.matcher(address);
             if (!parts.matches() || !HOST.matcher(parts.group(1)).matches()) {
-                throw new Misformed("A GS1 Digital Link is a web address with a host name.");
+                throw new Gs1SyntaxException("A GS1 Digital Link is a web address with a host name.");
             }
             return new Read(parse(
                     Optional.ofNullable(parts.group(2)).orElse(""),
                     Optional.ofNullable(parts.group(3)).orElse("")));
-        } catch (Misformed none) {
+        } catch (Gs1SyntaxException none) {
             return new NotRead(String.valueOf(none.getMessage()));
         }
     }
@@ -65,65 +65,66 @@ public record DigitalLink(List<Element> path, List<Element> attributes) {
         try {
             DigitalLink link = parse(path, rawQuery);
             if (path.split("/", -1).length != 2 * link.path().size() + 1) {
-                throw new Misformed("The path begins with something that belongs to no GS1 Digital Link.");
+                throw new Gs1SyntaxException("The path begins with something that belongs to no GS1 Digital Link.");
             }
             return new Read(link);
-        } catch (Misformed none) {
+        } catch (Gs1SyntaxException none) {
             return new NotRead(String.valueOf(none.getMessage()));
         }
     }
 
-    private static DigitalLink parse(String rawPath, String rawQuery) throws Misformed {
+    private static DigitalLink parse(String rawPath, String rawQuery) throws Gs1SyntaxException {
         List<Element> path = path(rawPath);
-        Identifier key = Identifiers.known(path.get(0).ai());
+        ApplicationIdentifier key = ApplicationIdentifiers.known(path.get(0).ai());
         List<Element> attributes = new ArrayList<>();
         for (String pair : rawQuery.split("[&;]")) {
             int equals = pair.indexOf('=');
             if (equals > 0 && DIGITS.matcher(pair.substring(0, equals)).matches()) {
-                attributes.add(attribute(key, pair.substring(0, equals), Escapes.inQuery(pair.substring(equals + 1))));
+                attributes.add(
+                        attribute(key, pair.substring(0, equals), PercentEncoding.inQuery(pair.substring(equals + 1))));
             }
         }
         DigitalLink link = new DigitalLink(path, attributes);
         long different = link.all().map(Element::ai).distinct().count();
         if (different < path.size() + attributes.size()) {
-            throw new Misformed("An application identifier stands there twice.");
+            throw new Gs1SyntaxException("An application identifier stands there twice.");
         }
         new ElementString(link.all().toList()).checkTogether();
         return link;
     }
 
     /** Reads the path from the last primary key on; everything before it is ignored. */
-    private static List<Element> path(String rawPath) throws Misformed {
+    private static List<Element> path(String rawPath) throws Gs1SyntaxException {
         String[] segments = rawPath.split("/", -1);
         List<String> qualifiers = new ArrayList<>();
         for (int at = segments.length - 2; at > 0; at -= 2) {
-            Optional<Identifier> identifier = Identifiers.find(segments[at]);
+            Optional<ApplicationIdentifier> identifier = ApplicationIdentifiers.find(segments[at]);
             if (identifier.isEmpty()) {
-                throw new Misformed("\"" + segments[at] + "\" is no application identifier.");
+                throw new Gs1SyntaxException("\"" + segments[at] + "\" is no application identifier.");
             }
             if (identifier.get().takes(qualifiers)) {
                 List<Element> path = new ArrayList<>();
                 for (int i = at; i < segments.length; i += 2) {
-                    path.add(element(segments[i], Escapes.inPath(segments[i + 1])));
+                    path.add(element(segments[i], PercentEncoding.inPath(segments[i + 1])));
                 }
                 return path;
             }
             qualifiers.add(0, segments[at]);
         }
-        throw new Misformed(
+        throw new Gs1SyntaxException(
                 "The path holds no primary key with its qualifiers in their order, like /01/{GTIN}/21/{serial}.");
     }
 
-    private static Element attribute(Identifier key, String ai, String value) throws Misformed {
-        Identifier known = Identifiers.known(ai);
+    private static Element attribute(ApplicationIdentifier key, String ai, String value) throws Gs1SyntaxException {
+        ApplicationIdentifier known = ApplicationIdentifiers.known(ai);
         if (!known.attribute() || key.isQualifier(ai)) {
-            throw new Misformed("(" + ai + ") may not stand in the query of this link.");
+            throw new Gs1SyntaxException("(" + ai + ") may not stand in the query of this link.");
         }
         return element(ai, value);
     }
 
     /** Pads a GTIN of 8, 12 or 13 digits to 14. */
-    private static Element element(String ai, String value) throws Misformed {
+    private static Element element(String ai, String value) throws Gs1SyntaxException {
         boolean brief = ai.equals(GTIN)
                 && DIGITS.matcher(value).matches()
                 && List.of(8, 12, 13).contains(value.length());
@@ -137,13 +138,16 @@ public record DigitalLink(List<Element> path, List<Element> attributes) {
      */
     static Optional<String> write(String stem, ElementString elements) {
         Optional<Element> key = elements.elements().stream()
-                .filter(one -> Identifiers.find(one.ai()).orElseThrow().key().isPresent())
+                .filter(one -> ApplicationIdentifiers.find(one.ai())
+                        .orElseThrow()
+                        .key()
+                        .isPresent())
                 .findFirst();
         return key.flatMap(first -> write(stem, first, elements.elements()));
     }
 
     private static Optional<String> write(String stem, Element first, List<Element> elements) {
-        Identifier key = Identifiers.find(first.ai()).orElseThrow();
+        ApplicationIdentifier key = ApplicationIdentifiers.find(first.ai()).orElseThrow();
         List<List<String>> sequences = key.key().orElse(List.of());
         List<Element> rest = elements.stream().filter(one -> !one.equals(first)).toList();
         List<Element> qualifiers = sequences.stream()
@@ -157,7 +161,7 @@ public record DigitalLink(List<Element> path, List<Element> attributes) {
                 rest.stream().filter(one -> !qualifiers.contains(one)).toList();
         boolean fits = attributes.stream()
                 .allMatch(one -> !key.isQualifier(one.ai())
-                        && Identifiers.find(one.ai()).orElseThrow().attribute());
+                        && ApplicationIdentifiers.find(one.ai()).orElseThrow().attribute());
         return fits
                 ? Optional.of(stem + new DigitalLink(join(first, qualifiers), attributes).address())
                 : Optional.empty();
@@ -172,7 +176,7 @@ public record DigitalLink(List<Element> path, List<Element> attributes) {
         StringBuilder text = new StringBuilder(pathText());
         String before = "?";
         for (Element one : attributes) {
-            text.append(before).append(one.ai()).append('=').append(Escapes.encode(one.value()));
+            text.append(before).append(one.ai()).append('=').append(PercentEncoding.encode(one.value()));
             before = "&";
         }
         return text.toString();
@@ -180,7 +184,7 @@ public record DigitalLink(List<Element> path, List<Element> attributes) {
 
     private String pathText() {
         StringBuilder text = new StringBuilder();
-        path.forEach(one -> text.append('/').append(one.ai()).append('/').append(Escapes.encode(one.value())));
+        path.forEach(one -> text.append('/').append(one.ai()).append('/').append(PercentEncoding.encode(one.value())));
         return text.toString();
     }
 

@@ -14,8 +14,8 @@ record ElementString(List<Element> elements) {
 
     /** An application identifier with a valid value. */
     record Element(String ai, String value) {
-        static Element of(String ai, String value) throws Misformed {
-            Identifiers.known(ai).check(value);
+        static Element of(String ai, String value) throws Gs1SyntaxException {
+            ApplicationIdentifiers.known(ai).check(value);
             return new Element(ai, value);
         }
     }
@@ -31,27 +31,29 @@ record ElementString(List<Element> elements) {
         boolean separate = true;
         for (Element element : elements) {
             text.append(separate ? SEPARATOR + element.ai() : element.ai()).append(element.value());
-            separate = !Identifiers.find(element.ai()).orElseThrow().endsByItself();
+            separate = !ApplicationIdentifiers.find(element.ai()).orElseThrow().endsByItself();
         }
         return text.toString();
     }
 
     /** Reads the form that {@link #toString} writes. */
-    static ElementString read(String text) throws Misformed {
+    static ElementString read(String text) throws Gs1SyntaxException {
         List<Element> elements = new ArrayList<>();
         int at = 0;
         boolean separated = true;
         while (at < text.length() || elements.isEmpty()) {
             boolean separator = at < text.length() && text.charAt(at) == SEPARATOR;
             if (separated && !separator) {
-                throw new Misformed("A separator is missing at place " + at + ".");
+                throw new Gs1SyntaxException("A separator is missing at place " + at + ".");
             }
             at += separator ? 1 : 0;
-            Identifier identifier = Identifiers.leading(text.substring(at));
+            ApplicationIdentifier identifier = ApplicationIdentifiers.leading(text.substring(at));
             int from = at + identifier.ai().length();
             int end = text.indexOf(SEPARATOR, from) < 0 ? text.length() : text.indexOf(SEPARATOR, from);
             if (identifier.endsByItself()) {
-                int length = identifier.parts().stream().mapToInt(Part::max).sum();
+                int length = identifier.parts().stream()
+                        .mapToInt(IdentifierComponent::max)
+                        .sum();
                 end = Math.min(end, from + length);
             }
             elements.add(Element.of(identifier.ai(), text.substring(from, end)));
@@ -62,13 +64,13 @@ record ElementString(List<Element> elements) {
     }
 
     /** Reads {@code (01)09506000134352(10)ABC}; an opening bracket inside a value is written {@code \(}. */
-    static ElementString readBracketed(String text) throws Misformed {
+    static ElementString readBracketed(String text) throws Gs1SyntaxException {
         List<Element> elements = new ArrayList<>();
         int at = 0;
         while (at < text.length() || elements.isEmpty()) {
             int close = text.indexOf(')', at);
             if (close < 0 || text.charAt(at) != '(') {
-                throw new Misformed("An identifier stands in round brackets: \"" + text.substring(at) + "\".");
+                throw new Gs1SyntaxException("An identifier stands in round brackets: \"" + text.substring(at) + "\".");
             }
             int end = close + 1;
             StringBuilder value = new StringBuilder();
@@ -84,24 +86,24 @@ record ElementString(List<Element> elements) {
     }
 
     /** Checks the combination: no identifier has two values, none excludes another one, and required ones are present. */
-    void checkTogether() throws Misformed {
+    void checkTogether() throws Gs1SyntaxException {
         Map<String, String> values = new HashMap<>();
         for (Element element : elements) {
             String before = values.putIfAbsent(element.ai(), element.value());
             if (before != null && !before.equals(element.value())) {
-                throw new Misformed("(" + element.ai() + ") stands there twice with different values.");
+                throw new Gs1SyntaxException("(" + element.ai() + ") stands there twice with different values.");
             }
         }
         for (String ai : values.keySet()) {
-            Identifier identifier = Identifiers.known(ai);
+            ApplicationIdentifier identifier = ApplicationIdentifiers.known(ai);
             for (String other : values.keySet()) {
                 if (identifier.excludes(other)) {
-                    throw new Misformed("(" + ai + ") and (" + other + ") exclude each other.");
+                    throw new Gs1SyntaxException("(" + ai + ") and (" + other + ") exclude each other.");
                 }
             }
             if (!identifier.needs().isEmpty()
                     && identifier.needs().stream().noneMatch(group -> covers(values, group))) {
-                throw new Misformed("(" + ai + ") needs one of "
+                throw new Gs1SyntaxException("(" + ai + ") needs one of "
                         + identifier.needs().stream()
                                 .map(group -> "(" + String.join(") with (", group) + ")")
                                 .collect(Collectors.joining(", "))
@@ -113,16 +115,17 @@ record ElementString(List<Element> elements) {
 
     private static boolean covers(Map<String, String> values, List<String> group) {
         return group.stream()
-                .allMatch(pattern -> values.keySet().stream().anyMatch(ai -> Identifier.matches(pattern, ai)));
+                .allMatch(
+                        pattern -> values.keySet().stream().anyMatch(ai -> ApplicationIdentifier.matches(pattern, ai)));
     }
 
     /** A digital signature (8030) belongs to a single item, so a key that can have a serial component must have one. */
-    private static void checkSignature(Map<String, String> values) throws Misformed {
+    private static void checkSignature(Map<String, String> values) throws Gs1SyntaxException {
         boolean classOnly = values.getOrDefault("253", "").length() == KEY_CHARACTERS_OF_OTHERS
                 || values.getOrDefault("255", "").length() == KEY_CHARACTERS_OF_OTHERS
                 || values.getOrDefault("8003", "").length() == KEY_CHARACTERS_OF_GRAI;
         if (values.containsKey("8030") && classOnly) {
-            throw new Misformed("(8030) needs a key with a serial component.");
+            throw new Gs1SyntaxException("(8030) needs a key with a serial component.");
         }
     }
 }

@@ -21,12 +21,12 @@ public record LinkSet(List<Level> levels) {
      * @param path of the level
      * @param description of what the path names
      */
-    public record Level(String path, String description, List<Target> targets) {
+    public record Level(String path, String description, List<LinkTarget> targets) {
         public Level {
             targets = List.copyOf(targets);
         }
 
-        public Target first() {
+        public LinkTarget first() {
             return targets.get(0);
         }
     }
@@ -44,7 +44,7 @@ public record LinkSet(List<Level> levels) {
     }
 
     /** The same with a further link at one level, which is added before the last one if it is missing. */
-    public LinkSet with(String path, Target target) {
+    public LinkSet with(String path, LinkTarget target) {
         List<Level> all = new ArrayList<>(levels);
         if (all.stream().noneMatch(level -> level.path().equals(path))) {
             all.add(
@@ -64,12 +64,12 @@ public record LinkSet(List<Level> levels) {
         return new LinkSet(all);
     }
 
-    public Target first() {
+    public LinkTarget first() {
         return levels.get(0).first();
     }
 
     /** The link of this type that fits the preferences best, from the most specific level that has one; empty when no level has one. */
-    public Optional<Target> find(String linkType, Wish wish) {
+    public Optional<LinkTarget> find(String linkType, Wish wish) {
         String type = PREFIXES.stream()
                 .filter(linkType::startsWith)
                 .findFirst()
@@ -88,10 +88,10 @@ public record LinkSet(List<Level> levels) {
     }
 
     /** The language counts more than the media type; among equals, the brand's order decides. */
-    private static Target best(List<Target> targets, Wish wish) {
+    private static LinkTarget best(List<LinkTarget> targets, Wish wish) {
         List<String> wanted = ranges(wish.languages());
         return targets.stream()
-                .min(Comparator.<Target>comparingInt(target -> languageRank(target, wanted))
+                .min(Comparator.<LinkTarget>comparingInt(target -> languageRank(target, wanted))
                         .thenComparingInt(target -> accepts(wish.accept(), target) ? 0 : 1))
                 .orElseThrow();
     }
@@ -102,7 +102,7 @@ public record LinkSet(List<Level> levels) {
     }
 
     /** Index of the first preference that the target meets; a language with and without its region is a match. */
-    private static int languageRank(Target target, List<String> wanted) {
+    private static int languageRank(LinkTarget target, List<String> wanted) {
         for (int i = 0; i < wanted.size(); i++) {
             String range = wanted.get(i);
             boolean meets = target.languages().stream()
@@ -115,7 +115,7 @@ public record LinkSet(List<Level> levels) {
         return wanted.size();
     }
 
-    private static boolean accepts(String accept, Target target) {
+    private static boolean accepts(String accept, LinkTarget target) {
         return !target.mediaType().isEmpty() && accept.contains(target.mediaType());
     }
 }

@@ -18,14 +18,14 @@ public class AlertThresholdRepository {
     }
 
     /** Reads them in a transaction on the brand's database. */
-    public Thresholds find() {
+    public AlertThresholds find() {
         return Sql.of(
                         "SELECT alert_points, amber_points, red_by_hand, diverted_items, diverted_percent FROM alert_threshold")
-                .first(session, Thresholds.class)
-                .orElse(Thresholds.DEFAULT);
+                .first(session, AlertThresholds.class)
+                .orElse(AlertThresholds.DEFAULT);
     }
 
-    public void store(Thresholds thresholds) {
+    public void store(AlertThresholds thresholds) {
         Sql.of(
                         "REPLACE INTO alert_threshold (id, alert_points, amber_points, red_by_hand, diverted_items, diverted_percent) VALUES (1, ?)",
                         List.of(

@@ -2,7 +2,7 @@ package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -101,8 +101,8 @@ public final class ChannelSumQueries {
                     : Optional.empty();
         }
 
-        Chore.Schedule untilComplete() {
-            return look -> areComplete(session) ? Chore.NEVER : look.now();
+        ScheduledTask.Schedule untilComplete() {
+            return look -> areComplete(session) ? ScheduledTask.NEVER : look.now();
         }
 
         long checksVersion() {

@@ -118,7 +118,7 @@ final class ChannelSumRepository {
                                 + " AS origin_area FROM item_sighting FORCE INDEX (PRIMARY) WHERE (?) AND concern = ?"
                                 + lock,
                         items,
-                        Concern.OUTSIDE.name())
+                        CheckConcern.OUTSIDE.name())
                 .list(session, ChannelSumChanges.Sighting.class);
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.organisation.site.SiteQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -55,7 +55,7 @@ final class CheckBatchRepository {
     }
 
     /** 1 if the brand's own month is another than that of UTC, else 0. A check carries no time of day, but is stored within moments. */
-    private int inOtherMonth(Check check) {
+    private int inOtherMonth(CountedCheck check) {
         LocalDate day = LocalDate.ofEpochDay(check.epochDay());
         if (day.getDayOfMonth() > 1 && day.getDayOfMonth() < day.lengthOfMonth()) {
             return 0;
@@ -74,19 +74,19 @@ final class CheckBatchRepository {
      *
      * @param showsItem whether the check tells where the item is
      */
-    Optional<GoodsSighted> add(Check check, int sourceHash, boolean showsItem) {
+    Optional<GoodsSighted> add(CountedCheck check, int sourceHash, boolean showsItem) {
         Place unnamed = new Place(check.guessedRegion(), !check.guessedRegion().isEmpty());
         String named = check.addition().region();
         Place place = named.isEmpty() ? unnamed : new Place(named, false);
-        if (check.addition() instanceof Addition.HiddenCode typed) {
-            int wrong = typed == Addition.HiddenCode.WRONG ? 1 : 0;
+        if (check.addition() instanceof CheckIncrement.HiddenCode typed) {
+            int wrong = typed == CheckIncrement.HiddenCode.WRONG ? 1 : 0;
             addToItemDay(check, place, 0, wrong, 1 - wrong);
             return Optional.empty();
         }
-        if (check.addition() instanceof Addition.Placed) {
+        if (check.addition() instanceof CheckIncrement.Placed) {
             takeBack(check, sourceHash, unnamed);
-        } else if (check.addition() instanceof Addition.Corrected corrected) {
-            takeBack(check, sourceHash, new Place(Devices.regionOf(corrected.before()), false));
+        } else if (check.addition() instanceof CheckIncrement.Corrected corrected) {
+            takeBack(check, sourceHash, new Place(RepeatedLoadFilter.regionOf(corrected.before()), false));
             takeBackCity(check, corrected.before());
         }
         CheckedItem item = check.item();
@@ -111,7 +111,7 @@ final class CheckBatchRepository {
     }
 
     /** Removes the check that was counted before its consumer named a place, or corrected it. */
-    private void takeBack(Check check, int sourceHash, Place place) {
+    private void takeBack(CountedCheck check, int sourceHash, Place place) {
         flush();
         CheckedItem item = check.item();
         Sql ofItem = Sql.of("ref = ? AND item_index = ?", item.ref(), item.index());
@@ -156,13 +156,13 @@ final class CheckBatchRepository {
                 .execute(session);
     }
 
-    private void takeBackCity(Check check, CheckLocation before) {
+    private void takeBackCity(CountedCheck check, CheckLocation before) {
         Sql there = Sql.of(
                 "ref = ? AND item_index = ? AND epoch_day = ? AND division = ?",
                 check.item().ref(),
                 check.item().index(),
                 check.epochDay(),
-                divisionOnly(Divisions.city(before.area())));
+                divisionOnly(AdministrativeDivisions.city(before.area())));
         Sql.of("DELETE FROM item_check_city WHERE ? AND checks <= 1", there).execute(session);
         Sql.of(
                         "UPDATE item_check_city SET checks = checks - 1, located = GREATEST(0, located - ?), in_other_month = GREATEST(0, in_other_month - ?) WHERE ?",
@@ -172,7 +172,7 @@ final class CheckBatchRepository {
                 .execute(session);
     }
 
-    private void addToItemDay(Check check, Place place, int checks, int wrongCodes, int secondClaims) {
+    private void addToItemDay(CountedCheck check, Place place, int checks, int wrongCodes, int secondClaims) {
         CheckedItem item = check.item();
         itemDays.add(List.of(
                 item.ref(),
@@ -187,9 +187,9 @@ final class CheckBatchRepository {
                 checks * inOtherMonth(check)));
     }
 
-    private void addToItemCity(Check check) {
+    private void addToItemCity(CountedCheck check) {
         CheckedItem item = check.item();
-        String city = divisionOnly(Divisions.city(check.location().area()));
+        String city = divisionOnly(AdministrativeDivisions.city(check.location().area()));
         if (!city.isEmpty()) {
             itemCities.add(List.of(
                     item.ref(),
@@ -248,30 +248,30 @@ final class CheckBatchRepository {
         rows.clear();
     }
 
-    private Optional<GoodsSighted> sight(Check check, int sourceHash, Place place) {
+    private Optional<GoodsSighted> sight(CountedCheck check, int sourceHash, Place place) {
         CheckedItem item = check.item();
         if (item.isSoldOutside()) {
             CheckLocation sale = CheckLocation.named(item.way().lastPlace());
-            return sight(check, sourceHash, new Place(sale.region(), false), sale, Concern.OUTSIDE);
+            return sight(check, sourceHash, new Place(sale.region(), false), sale, CheckConcern.OUTSIDE);
         }
         CheckLocation location = place.guessed() ? CheckLocation.named(place.region()) : check.location();
         return sight(check, sourceHash, place, location, item.concern(location));
     }
 
     private Optional<GoodsSighted> sight(
-            Check check, int sourceHash, Place place, CheckLocation location, Concern concern) {
+            CountedCheck check, int sourceHash, Place place, CheckLocation location, CheckConcern concern) {
         CheckedItem item = check.item();
         ItemWay.Fit fit = item.way().fit(location);
         // a position near a border can lie on either side of it
         boolean abroad = item.way().isAbroad(place.region()) && (!location.located() || fit == ItemWay.Fit.OUTSIDE);
-        boolean fits = concern == Concern.NONE || (concern == Concern.SOLD && !abroad);
+        boolean fits = concern == CheckConcern.NONE || (concern == CheckConcern.SOLD && !abroad);
         if (fits && place.region().isEmpty()) {
             return Optional.empty();
         }
         String holder = item.way().holder();
         String origin = item.way().origin();
         String division = division(item.way(), location);
-        if (concern == Concern.OUTSIDE) {
+        if (concern == CheckConcern.OUTSIDE) {
             outside.add(new CheckHistoryRepository.Item(item.ref(), item.index()));
         }
         sightings.add(List.of(
@@ -283,12 +283,12 @@ final class CheckBatchRepository {
                 concern.name(),
                 item.productId(),
                 item.lot(),
-                Areas.fromChain(Areas.region(origin)),
+                AreaHierarchy.fromChain(AreaHierarchy.region(origin)),
                 check.epochDay(),
                 abroad,
                 sourceHash,
                 division,
-                divisionOnly(Divisions.city(origin)),
+                divisionOnly(AdministrativeDivisions.city(origin)),
                 location.located(),
                 fit == ItemWay.Fit.NEIGHBOUR));
         return fits
@@ -307,13 +307,14 @@ final class CheckBatchRepository {
 
     /** The city, or the county if the territory has other counties of that city. */
     private static String division(ItemWay way, CheckLocation location) {
-        String city = Divisions.city(location.area());
-        boolean otherCounty = Divisions.isCounty(location.area()) && way.covers(city) && !way.covers(location.area());
+        String city = AdministrativeDivisions.city(location.area());
+        boolean otherCounty =
+                AdministrativeDivisions.isCounty(location.area()) && way.covers(city) && !way.covers(location.area());
         return divisionOnly(otherCounty ? location.area() : city);
     }
 
     private static String divisionOnly(String area) {
-        return Divisions.known(area) ? area : "";
+        return AdministrativeDivisions.known(area) ? area : "";
     }
 
     /** Holds what each {@link CheckBatchRepository} needs, so that its callers do not. */

@@ -38,7 +38,7 @@ public class CheckHistoryRepository {
                             "second_claims",
                             "level",
                             "source_hashes"),
-                    Stream.of(Cause.values()).map(Cause::column))
+                    Stream.of(ScoreCause.values()).map(ScoreCause::column))
             .toList();
 
     record Item(String ref, int index) {}
@@ -53,15 +53,15 @@ public class CheckHistoryRepository {
     }
 
     /** The history with its points as of this time, in milliseconds since 1970. */
-    public History of(String ref, int index, long now) {
+    public CheckHistory of(String ref, int index, long now) {
         return read(List.of(new Item(ref, index)), "")
-                .getOrDefault(new Item(ref, index), History.NONE)
+                .getOrDefault(new Item(ref, index), CheckHistory.NONE)
                 .on(Duration.ofMillis(now).toDays());
     }
 
     /** Stores what the brand says about a code; the item's page follows at once. */
     public void mark(String ref, int index, CodeMark mark, long now) {
-        Map<Item, History> histories = lock(List.of(new Item(ref, index)));
+        Map<Item, CheckHistory> histories = lock(List.of(new Item(ref, index)));
         histories.replaceAll((item, history) -> history.marked(mark, now));
         store(histories);
     }
@@ -88,18 +88,18 @@ public class CheckHistoryRepository {
     }
 
     /** The caller must store each of them. */
-    Map<Item, History> lock(List<Item> items) {
+    Map<Item, CheckHistory> lock(List<Item> items) {
 
         firstCheckRepository.lock();
-        Map<Item, History> histories = read(items, " FOR UPDATE");
+        Map<Item, CheckHistory> histories = read(items, " FOR UPDATE");
         List<Item> added =
                 items.stream().filter(item -> !histories.containsKey(item)).toList();
-        added.forEach(item -> histories.put(item, History.NONE));
+        added.forEach(item -> histories.put(item, CheckHistory.NONE));
         firstCheckRepository.add(added);
         return histories;
     }
 
-    void store(Map<Item, History> locked) {
+    void store(Map<Item, CheckHistory> locked) {
         Sql.insert(
                 session,
                 "INSERT INTO item_check_sum (ref, item_index, " + String.join(", ", COLUMNS) + ")",
@@ -111,14 +111,14 @@ public class CheckHistoryRepository {
                         .collect(Collectors.joining(", ", " ON DUPLICATE KEY UPDATE ", "")));
     }
 
-    private static List<Object> values(Item item, History history) {
-        Score score = history.score();
+    private static List<Object> values(Item item, CheckHistory history) {
+        SuspicionScore score = history.score();
         List<Object> values = new ArrayList<>(List.of(
                 item.ref(),
                 item.index(),
                 history.checks(),
                 String.join(" ", history.regions()),
-                History.month(history.firstCheck()),
+                CheckHistory.month(history.firstCheck()),
                 history.firstCheck(),
                 history.sinceSale().saleLeaf(),
                 history.sinceSale().checks(),
@@ -133,29 +133,29 @@ public class CheckHistoryRepository {
                 score.secondClaims(),
                 score.level().name(),
                 history.voices().text()));
-        Stream.of(Cause.values()).forEach(cause -> values.add(score.points(cause)));
+        Stream.of(ScoreCause.values()).forEach(cause -> values.add(score.points(cause)));
         return values;
     }
 
-    private Map<Item, History> read(List<Item> items, String lock) {
+    private Map<Item, CheckHistory> read(List<Item> items, String lock) {
         List<Sql> keys = items.stream()
                 .map(item -> Sql.of("ref = ? AND item_index = ?", item.ref(), item.index()))
                 .toList();
-        Map<Item, History> histories = new HashMap<>();
+        Map<Item, CheckHistory> histories = new HashMap<>();
         Sql.of("SELECT * FROM item_check_sum FORCE INDEX (PRIMARY) WHERE ?" + lock, Sql.joined(" OR ", keys))
                 .list(session, row -> Map.entry(new Item(row.getString("ref"), row.getInt("item_index")), history(row)))
                 .forEach(one -> histories.put(one.getKey(), one.getValue()));
         return histories;
     }
 
-    private static History history(ResultSet row) throws SQLException {
-        Map<Cause, Double> points = new EnumMap<>(Cause.class);
-        for (Cause cause : Cause.values()) {
+    private static CheckHistory history(ResultSet row) throws SQLException {
+        Map<ScoreCause, Double> points = new EnumMap<>(ScoreCause.class);
+        for (ScoreCause cause : ScoreCause.values()) {
             points.put(cause, row.getDouble(cause.column()));
         }
-        Score score = new Score(
+        SuspicionScore score = new SuspicionScore(
                 points,
-                new Score.Day(
+                new SuspicionScore.Day(
                         row.getLong("epoch_day"),
                         row.getInt("day_checks"),
                         row.getDouble("day_points"),
@@ -163,16 +163,16 @@ public class CheckHistoryRepository {
                 words(row.getString("scored_regions")),
                 row.getInt("crowded_days"),
                 row.getInt("second_claims"),
-                Level.valueOf(row.getString("level")));
-        return new History(
+                SuspicionLevel.valueOf(row.getString("level")));
+        return new CheckHistory(
                 row.getInt("checks"),
                 words(row.getString("regions")),
                 row.getString(row.getString("first_day").isEmpty() ? "first_month" : "first_day"),
-                new History.SinceSale(row.getLong("sale_leaf"), row.getInt("checks_since_sale")),
+                new CheckHistory.SinceSale(row.getLong("sale_leaf"), row.getInt("checks_since_sale")),
                 score,
                 CodeMark.valueOf(row.getString("mark")),
                 row.getLong("marked_at"),
-                Voices.parse(row.getString("source_hashes")));
+                SourceContributions.parse(row.getString("source_hashes")));
     }
 
     private static List<String> words(String text) {

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 
@@ -39,24 +39,24 @@ public record CheckedItem(
     boolean isSoldOutside() {
         return stage.equals(ItemState.SOLD)
                 && !way.mark().isLoss()
-                && Divisions.known(way.lastPlace())
+                && AdministrativeDivisions.known(way.lastPlace())
                 && way.isOutside(way.lastPlace());
     }
 
-    public Concern concern(CheckLocation location) {
+    public CheckConcern concern(CheckLocation location) {
         if (way.mark().isLoss()) {
-            return Concern.LOST;
+            return CheckConcern.LOST;
         } else if (stage.equals(ItemState.SOLD)) {
-            return Concern.SOLD;
+            return CheckConcern.SOLD;
         } else if (isUnreleased()) {
-            return Concern.NOT_RELEASED;
+            return CheckConcern.NOT_RELEASED;
         } else if (stage.equals(ItemState.CANCELLED) || stage.equals(ItemState.DESTROYED)) {
-            return Concern.CANCELLED;
+            return CheckConcern.CANCELLED;
         } else if (way.missing()) {
-            return Concern.MISSING;
+            return CheckConcern.MISSING;
         } else if (way.partnerEnded()) {
-            return Concern.ENDED_PARTNER;
+            return CheckConcern.ENDED_PARTNER;
         }
-        return location.isEmpty() || way.fit(location) == ItemWay.Fit.INSIDE ? Concern.NONE : Concern.OUTSIDE;
+        return location.isEmpty() || way.fit(location) == ItemWay.Fit.INSIDE ? CheckConcern.NONE : CheckConcern.OUTSIDE;
     }
 }

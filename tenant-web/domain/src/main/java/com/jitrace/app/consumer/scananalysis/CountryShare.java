@@ -26,13 +26,13 @@ public record CountryShare(String country, int items, int checked) {
     }
 
     /** Whether more of a lot was in the country than the partner's other goods explain, with their VPNs, travellers and neighbours. */
-    public boolean standsOutFrom(CountryShare others, Thresholds thresholds) {
+    public boolean standsOutFrom(CountryShare others, AlertThresholds thresholds) {
         double usual =
                 Math.max(USUAL_SHARE_MIN, (double) (others.items + ASSUMED_ITEMS) / (others.checked + ASSUMED_CHECKED));
         return items > thresholds.divertedItems()
                 && 2 * percent() >= thresholds.divertedPercent()
                 && items > 2 * usual * checked
-                && Binomial.chanceOfAtLeast(items, checked, usual) < CHANCE_MAX;
+                && BinomialDistribution.chanceOfAtLeast(items, checked, usual) < CHANCE_MAX;
     }
 
     /** Whether that is clearly more than half. */

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -89,7 +89,10 @@ public record DestinationQueries(
     /** The share of the destination among the goods of a region's other partners. For a city, those are the partners of its other cities. */
     public DestinationShare ofOthers(String region, Route route) {
         Sql others = Sql.of("origin = ? AND ? AND holder <> ? AND " + NAMED, region, inPeriod(), route.holder())
-                .andIf(Divisions.known(route.destination()), "origin_division NOT IN ('', ?)", route.destination());
+                .andIf(
+                        AdministrativeDivisions.known(route.destination()),
+                        "origin_division NOT IN ('', ?)",
+                        route.destination());
         return Sql.of(
                         "SELECT COALESCE(SUM(concern = 'OUTSIDE' AND " + DESTINATION
                                 + " = ?), 0) AS items, COUNT(*) AS checked"

@@ -29,7 +29,7 @@ public record DestinationShare(int items, int checked) {
 
     private static final double CHANCE_MAX = 0.002;
 
-    public static int itemsMin(Thresholds thresholds) {
+    public static int itemsMin(AlertThresholds thresholds) {
         return Math.max(ITEMS_MIN, thresholds.divertedItems());
     }
 
@@ -53,17 +53,17 @@ public record DestinationShare(int items, int checked) {
     }
 
     /** Whether the items are enough for a weak alert, which needs half of the brand's share. */
-    public boolean isNoticeable(Thresholds thresholds) {
+    public boolean isNoticeable(AlertThresholds thresholds) {
         return items >= itemsMin(thresholds) && 2 * percent() >= thresholds.divertedPercent();
     }
 
-    public boolean reaches(Thresholds thresholds) {
+    public boolean reaches(AlertThresholds thresholds) {
         return items >= itemsMin(thresholds) && percent() >= thresholds.divertedPercent();
     }
 
     /** Whether presents, travellers and wrong positions do not explain so many. */
     public boolean standsOutFrom(double usual) {
         return items > TIMES_USUAL_MIN * usual * checked
-                && Binomial.chanceOfAtLeast(items, checked, usual) < CHANCE_MAX;
+                && BinomialDistribution.chanceOfAtLeast(items, checked, usual) < CHANCE_MAX;
     }
 }

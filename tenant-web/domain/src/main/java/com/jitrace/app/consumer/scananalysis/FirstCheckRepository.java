@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.Session;
 
-/** A short log of the items that got a history, from which each web node renews its {@link KnownChecks}. */
+/** A short log of the items that got a history, from which each web node renews its {@link CheckedItemCache}. */
 @Dependent
 class FirstCheckRepository {
     static final QueryCache.Query<Long> LAST_NUMBER = new QueryCache.Query<>("first_check");

@@ -6,7 +6,7 @@ import java.util.Objects;
 /**
  * An item was checked, and something about it does not fit.
  *
- * @param concern the name of a {@link Concern}
+ * @param concern the name of a {@link CheckConcern}
  * @param holder the party that has the item according to the record
  * @param place a region or country, or ""
  * @param division the city or county in that region, or ""
@@ -35,7 +35,7 @@ public record GoodsSighted(
 
     @Override
     public String type() {
-        return concern.equals(Concern.SOLD.name()) ? OF_SOLD_TYPE : TYPE;
+        return concern.equals(CheckConcern.SOLD.name()) ? OF_SOLD_TYPE : TYPE;
     }
 
     @Override

@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.mark.GoodsMark;
 import java.util.Set;
@@ -55,8 +55,8 @@ public record ItemWay(
         this(
                 holder,
                 withPartner,
-                new LastRecord(Areas.region(lastPlace), lastPlace, true),
-                new Destination(territory, Divisions.city(Areas.fromChain(lastPlace)), false),
+                new LastRecord(AreaHierarchy.region(lastPlace), lastPlace, true),
+                new Destination(territory, AdministrativeDivisions.city(AreaHierarchy.fromChain(lastPlace)), false),
                 missing,
                 partnerEnded,
                 mark);
@@ -93,7 +93,7 @@ public record ItemWay(
         return territory().stream()
                 .filter(area ->
                         !region.equals("CN") || !Set.of("CN-HK", "CN-MO").contains(area))
-                .anyMatch(area -> Areas.overlap(area, region));
+                .anyMatch(area -> AreaHierarchy.overlap(area, region));
     }
 
     /** Whether an ISO 3166-2 region is in the country of the last entry, or of a part of the territory. */
@@ -120,7 +120,9 @@ public record ItemWay(
         if (location.isEmpty() || !location.areas().allMatch(this::isOutside)) {
             return Fit.INSIDE;
         }
-        return location.located() && territory().stream().anyMatch(area -> Divisions.isNextTo(area, location.area()))
+        return location.located()
+                        && territory().stream()
+                                .anyMatch(area -> AdministrativeDivisions.isNextTo(area, location.area()))
                 ? Fit.NEIGHBOUR
                 : Fit.OUTSIDE;
     }
@@ -131,15 +133,15 @@ public record ItemWay(
                 && !place.isEmpty()
                 && !territory().isEmpty()
                 && !covers(place)
-                && !covers(Areas.country(place));
+                && !covers(AreaHierarchy.country(place));
     }
 
     /** The last record counts by its city, if it has one. A country is too wide for that: goods that have left it for a partner may have come back. */
     public boolean isAtLastRecord(String place) {
         return lastRecord.fits()
-                && Regions.known(Areas.region(place))
+                && Regions.known(AreaHierarchy.region(place))
                 && Regions.known(lastRegion())
-                && Areas.overlap(Divisions.city(lastPlace()), place);
+                && AreaHierarchy.overlap(AdministrativeDivisions.city(lastPlace()), place);
     }
 
     /** Whether a receiver or the brand has said that the item is gone. */

@@ -28,28 +28,28 @@ public record LotSightings(
     private static final int GUESSED_ABROAD_ITEMS_FACTOR = 2;
 
     /** Whether the places that consumers named show a diversion to other countries. Within a country, a {@link DestinationShare} shows it. */
-    public boolean isDiverted(Thresholds thresholds) {
+    public boolean isDiverted(AlertThresholds thresholds) {
         return reaches(namedAbroad, MARGIN_ABROAD, thresholds);
     }
 
     /** Whether many items were outside the territory, wherever. */
-    public boolean isScattered(Thresholds thresholds) {
+    public boolean isScattered(AlertThresholds thresholds) {
         return namedOutside >= SCATTERED_ITEMS_MIN && reaches(namedOutside, MARGIN_AT_HOME, thresholds);
     }
 
-    private boolean reaches(int items, double margin, Thresholds thresholds) {
+    private boolean reaches(int items, double margin, AlertThresholds thresholds) {
         return items >= thresholds.divertedItems()
                 && leastPercent(items, named, margin) >= thresholds.divertedPercent();
     }
 
     /** Whether the guessed countries show one. */
-    public boolean isDivertedAbroad(Thresholds thresholds) {
+    public boolean isDivertedAbroad(AlertThresholds thresholds) {
         return guessedAbroad >= GUESSED_ABROAD_ITEMS_FACTOR * thresholds.divertedItems()
                 && leastPercent(guessedAbroad, guessed, MARGIN_GUESSED_ABROAD) >= thresholds.divertedPercent();
     }
 
     /** Whether the guessed regions point to one. */
-    public boolean seemsDiverted(Thresholds thresholds) {
+    public boolean seemsDiverted(AlertThresholds thresholds) {
         return guessedOutside >= GUESSED_ITEMS_FACTOR * thresholds.divertedItems()
                 && leastPercent(guessedOutside, guessed, MARGIN_AT_HOME)
                         >= Math.max(GUESSED_PERCENT_MIN, thresholds.divertedPercent());

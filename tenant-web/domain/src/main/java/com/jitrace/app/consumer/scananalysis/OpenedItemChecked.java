@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.organisation.event.DomainEvent;
 
 /**
@@ -22,7 +22,7 @@ public record OpenedItemChecked(
 
     public static final String TYPE = PRIVATE + "opened-item-checked";
 
-    static OpenedItemChecked of(Check check) {
+    static OpenedItemChecked of(CountedCheck check) {
         CheckedItem item = check.item();
         return new OpenedItemChecked(
                 item.ref(),
@@ -31,8 +31,8 @@ public record OpenedItemChecked(
                 item.lot(),
                 item.way().withPartner() ? item.way().holder() : "",
                 check.epochDay(),
-                Divisions.city(check.location().area()),
-                check.addition() == Addition.HiddenCode.SECOND_CLAIM);
+                AdministrativeDivisions.city(check.location().area()),
+                check.addition() == CheckIncrement.HiddenCode.SECOND_CLAIM);
     }
 
     @Override

@@ -13,7 +13,7 @@ import org.hibernate.Session;
 @Dependent
 public class ScoreReplayQueries {
     /** The highest that an item's checks have reached. */
-    public record Peak(String ref, int index, int checks, double points, Level level) {
+    public record Peak(String ref, int index, int checks, double points, SuspicionLevel level) {
         public long wholePoints() {
             return Math.round(points);
         }
@@ -27,7 +27,7 @@ public class ScoreReplayQueries {
     }
 
     /** Gives the peak of each item that was checked from this day on. The receiver must not use the database. */
-    public void forEachPeak(Thresholds thresholds, long firstEpochDay, Consumer<Peak> receiver) {
+    public void forEachPeak(AlertThresholds thresholds, long firstEpochDay, Consumer<Peak> receiver) {
         Replay replay = new Replay(thresholds, receiver);
         Sql.of(
                         "SELECT ref, item_index, epoch_day, stage, IF(guessed, '', place) AS reader_place, checks, wrong_inner_codes, second_claims"
@@ -38,12 +38,12 @@ public class ScoreReplayQueries {
     }
 
     private static final class Replay {
-        private final Thresholds thresholds;
+        private final AlertThresholds thresholds;
         private final Consumer<Peak> receiver;
-        private Peak peak = new Peak("", -1, 0, 0, Level.NONE);
-        private Score score = Score.ZERO;
+        private Peak peak = new Peak("", -1, 0, 0, SuspicionLevel.NONE);
+        private SuspicionScore score = SuspicionScore.ZERO;
 
-        Replay(Thresholds thresholds, Consumer<Peak> receiver) {
+        Replay(AlertThresholds thresholds, Consumer<Peak> receiver) {
             this.thresholds = thresholds;
             this.receiver = receiver;
         }
@@ -56,21 +56,21 @@ public class ScoreReplayQueries {
                 if (peak.index() >= 0) {
                     receiver.accept(peak);
                 }
-                peak = new Peak(ref, index, 0, 0, Level.NONE);
-                score = Score.ZERO;
+                peak = new Peak(ref, index, 0, 0, SuspicionLevel.NONE);
+                score = SuspicionScore.ZERO;
             }
             score = score.on(row.getLong("epoch_day"));
             boolean beforeRelease = row.getString("stage").equals(ItemState.ISSUED);
             int checks = row.getInt("checks");
-            add(new Addition.Reader(row.getString("reader_place")), checks, beforeRelease);
-            add(Addition.HiddenCode.WRONG, row.getInt("wrong_inner_codes"), beforeRelease);
-            add(Addition.HiddenCode.SECOND_CLAIM, row.getInt("second_claims"), beforeRelease);
-            Level highest = score.level().compareTo(peak.level()) > 0 ? score.level() : peak.level();
+            add(new CheckIncrement.Reader(row.getString("reader_place")), checks, beforeRelease);
+            add(CheckIncrement.HiddenCode.WRONG, row.getInt("wrong_inner_codes"), beforeRelease);
+            add(CheckIncrement.HiddenCode.SECOND_CLAIM, row.getInt("second_claims"), beforeRelease);
+            SuspicionLevel highest = score.level().compareTo(peak.level()) > 0 ? score.level() : peak.level();
             peak = new Peak(ref, index, peak.checks() + checks, Math.max(peak.points(), score.total()), highest);
             return peak;
         }
 
-        private void add(Addition addition, int times, boolean beforeRelease) {
+        private void add(CheckIncrement addition, int times, boolean beforeRelease) {
             for (int i = 0; i < times; i++) {
                 score = score.plus(addition, beforeRelease, thresholds);
             }

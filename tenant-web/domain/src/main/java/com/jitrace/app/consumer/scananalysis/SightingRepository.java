@@ -13,7 +13,7 @@ import org.hibernate.Session;
 public record SightingRepository(
         ChannelSumRepository.Factory channelSumRepositoryFactory, Session session, Sql condition) {
     /**
-     * Counts the voices among rows of {@code item_sighting}: their items, but at most one for each {@link Source}. Second sources count too, so that
+     * Counts the voices among rows of {@code item_sighting}: their items, but at most one for each {@link SourceNetwork}. Second sources count too, so that
      * a network that checks each item first does not silence the others.
      */
     public static final String VOICES = """
@@ -75,8 +75,8 @@ public record SightingRepository(
         return new SightingRepository(channelSumRepositoryFactory, session, condition.andIf(true, more, values));
     }
 
-    public SightingRepository with(Concern... concerns) {
-        return and("concern IN (?)", Stream.of(concerns).map(Concern::name).toList());
+    public SightingRepository with(CheckConcern... concerns) {
+        return and("concern IN (?)", Stream.of(concerns).map(CheckConcern::name).toList());
     }
 
     public SightingRepository abroad() {
@@ -140,8 +140,8 @@ public record SightingRepository(
     /** Like {@link #shares}, but each source has at most one item outside the territory. */
     public LotSightings sharesByVoices() {
         LotSightings items = shares();
-        SightingRepository named = with(Concern.OUTSIDE).named();
-        SightingRepository guessed = with(Concern.OUTSIDE).guessed();
+        SightingRepository named = with(CheckConcern.OUTSIDE).named();
+        SightingRepository guessed = with(CheckConcern.OUTSIDE).guessed();
         int namedOutside = named.voices();
         int guessedOutside = guessed.voices();
         return new LotSightings(
@@ -224,7 +224,7 @@ public record SightingRepository(
     }
 
     /** Of two rows that would be equal afterwards, one stays. */
-    public void changeTo(Concern concern) {
+    public void changeTo(CheckConcern concern) {
         change(
                 Sql.of("UPDATE IGNORE item_sighting SET concern = ? WHERE ?", concern.name(), condition),
                 Sql.of("DELETE FROM item_sighting WHERE (?) AND concern <> ?", condition, concern.name()));

@@ -5,10 +5,10 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.serial.PrintedSerial;
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.hold.BlockedContents;
+import com.jitrace.app.supply.hold.BlockedContentFinder;
 import com.jitrace.app.supply.link.SupplyOriginService;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -38,7 +38,7 @@ class InnerPartFinder {
      */
     record LabelledPart(IssuedItem item, String gtin, String label, boolean isGuessable) {
         String hash() {
-            return Secrets.sha256(gtin + " " + label);
+            return SecretTokens.sha256(gtin + " " + label);
         }
 
         String shortLabel() {
@@ -56,7 +56,7 @@ class InnerPartFinder {
     private final SupplyOriginService origins;
     private final ServicePartRepository serviceParts;
     private final ReadModelQueries readModelQueries;
-    private final BlockedContents.Factory blockedContentsFactory;
+    private final BlockedContentFinder.Factory blockedContentsFactory;
     private final PartQueries partQueries;
 
     @Inject
@@ -66,7 +66,7 @@ class InnerPartFinder {
             SupplyOriginService origins,
             ServicePartRepository serviceParts,
             ReadModelQueries readModelQueries,
-            BlockedContents.Factory blockedContentsFactory,
+            BlockedContentFinder.Factory blockedContentsFactory,
             PartQueries partQueries) {
         this.databases = databases;
         this.codeLookup = codeLookup;

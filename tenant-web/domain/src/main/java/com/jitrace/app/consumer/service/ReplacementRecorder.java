@@ -2,11 +2,11 @@ package com.jitrace.app.consumer.service;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.geo.TimeZones;
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.outcome.RolledBack;
+import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -25,33 +25,33 @@ import java.util.Map;
 @ApplicationScoped
 public class ReplacementRecorder {
     private final UnitOfWork unitOfWork;
-    private final WritingServiceBooks books;
+    private final ServiceBookService serviceBookService;
     private final PartSourceReader sources;
     private final ServicePartRepository serviceParts;
-    private final Catalogue catalogue;
+    private final ProductCatalogue productCatalogue;
 
     @Inject
     ReplacementRecorder(
             UnitOfWork unitOfWork,
-            WritingServiceBooks books,
+            ServiceBookService serviceBookService,
             PartSourceReader sources,
             ServicePartRepository serviceParts,
-            Catalogue catalogue) {
+            ProductCatalogue productCatalogue) {
         this.unitOfWork = unitOfWork;
-        this.books = books;
+        this.serviceBookService = serviceBookService;
         this.sources = sources;
         this.serviceParts = serviceParts;
-        this.catalogue = catalogue;
+        this.productCatalogue = productCatalogue;
     }
 
     /** Call it outside transactions, like the next. */
-    ServiceEntry entry(WritingServiceBooks.OpenBook book, IssuedItem oldPart, IssuedItem newPart) {
+    ServiceEntry entry(ServiceBookService.OpenBook book, IssuedItem oldPart, IssuedItem newPart) {
         return entry(
                 book, productName(newPart.brand(), newPart.productId()) + ": " + name(oldPart) + " → " + name(newPart));
     }
 
     ServiceEntry entry(
-            WritingServiceBooks.OpenBook book,
+            ServiceBookService.OpenBook book,
             IssuedItem bought,
             InnerPartFinder.LabelledPart oldPart,
             InnerPartFinder.LabelledPart newPart) {
@@ -62,19 +62,19 @@ public class ReplacementRecorder {
                         + " → " + newPart.shortLabel());
     }
 
-    private ServiceEntry entry(WritingServiceBooks.OpenBook book, String words) {
+    private ServiceEntry entry(ServiceBookService.OpenBook book, String words) {
         return new ServiceEntry(
                 unitOfWork.newId(),
                 ServiceEntry.ServiceKind.REPAIR,
                 TimeZones.day(unitOfWork.now(), ""),
-                words.substring(0, Math.min(words.length(), WritingServiceBooks.WORDS_CHARACTERS_MAX)),
+                words.substring(0, Math.min(words.length(), ServiceBookService.WORDS_CHARACTERS_MAX)),
                 book.party(),
-                books.workshopName(book.item().issued().brand(), book.party()),
+                serviceBookService.workshopName(book.item().issued().brand(), book.party()),
                 false);
     }
 
     private String productName(OrganisationId brand, String product) {
-        return catalogue.find(brand, product).map(Product::name).orElse("");
+        return productCatalogue.find(brand, product).map(Product::name).orElse("");
     }
 
     /** The brand's own labels have the item's number. */
@@ -84,18 +84,18 @@ public class ReplacementRecorder {
                 .orElse(part.ref() + " #" + (part.index() + 1));
     }
 
-    /** In a transaction on the brand's database; throws {@link RolledBack} if the new label of an inner part was put in before. */
+    /** In a transaction on the brand's database; throws {@link RefusalRollbackException} if the new label of an inner part was put in before. */
     void store(OwnableItem item, ServiceEntry entry, long submission, ServicePartRepository.ServicePart part) {
         if (!part.newLabel().isEmpty() && serviceParts.wasPutIn(part.newLabel())) {
-            throw new RolledBack(List.of(new Refusal("", "repair.new-used")));
+            throw new RefusalRollbackException(List.of(new Refusal("", "repair.new-used")));
         }
-        books.insert(item, entry, submission);
+        serviceBookService.insert(item, entry, submission);
         serviceParts.add(part);
     }
 
     /** The sources of the parts that were put in, by entry; only the brand's own staff get any. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
-    public Map<String, PartSource> sourcesOfNewParts(WritingServiceBooks.OpenBook book) {
+    public Map<String, PartSource> sourcesOfNewParts(ServiceBookService.OpenBook book) {
         Map<String, PartSource> byEntry = new HashMap<>();
         for (ServicePartRepository.ServicePart part : unitOfWork.readDatabaseOf(
                 book.item().issued().brand(),

@@ -18,13 +18,13 @@ class WarrantyRepository {
         this.session = session;
     }
 
-    List<OfferingWarranties.OfferedWarranty> offered() {
+    List<WarrantyService.OfferedWarranty> offered() {
         return Sql.of("""
                 SELECT p.id, p.name, w.months, w.terms FROM warranty w JOIN product p ON p.id = w.product_id
                 WHERE w.months > 0 AND w.id IN (SELECT MAX(id) FROM warranty GROUP BY product_id) ORDER BY p.name""")
                 .list(
                         session,
-                        row -> new OfferingWarranties.OfferedWarranty(
+                        row -> new WarrantyService.OfferedWarranty(
                                 row.getString("id"),
                                 row.getString("name"),
                                 row.getInt("months"),

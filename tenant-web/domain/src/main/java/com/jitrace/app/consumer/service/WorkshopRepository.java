@@ -19,13 +19,13 @@ class WorkshopRepository implements RestoredLinks {
     }
 
     /** Every partner, by name. */
-    List<AppointingWorkshops.WorkshopChoice> choices(long now) {
+    List<WorkshopService.WorkshopChoice> choices(long now) {
         return Sql.of("""
                 SELECT p.party_id, p.name, w.party_id IS NOT NULL AS appointed, ? AS authorised
                 FROM partner p LEFT JOIN workshop w ON w.party_id = p.party_id ORDER BY p.name""", RightsQueries.isAuthorised(Sql.of("p.party_id"), now))
                 .list(
                         session,
-                        row -> new AppointingWorkshops.WorkshopChoice(
+                        row -> new WorkshopService.WorkshopChoice(
                                 row.getString("party_id"),
                                 row.getString("name"),
                                 row.getBoolean("appointed"),

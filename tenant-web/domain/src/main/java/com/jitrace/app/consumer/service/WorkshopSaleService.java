@@ -4,11 +4,11 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.movement.ReportedSaleService;
 import com.jitrace.app.goods.outcome.BlockReason;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
@@ -18,20 +18,21 @@ import java.util.Optional;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
 public class WorkshopSaleService {
-    private final WritingServiceBooks books;
+    private final ServiceBookService serviceBookService;
     private final ReportedSaleService sales;
-    private final Events events;
+    private final EventPublisher eventPublisher;
 
     @Inject
-    WorkshopSaleService(WritingServiceBooks books, ReportedSaleService sales, Events events) {
-        this.books = books;
+    WorkshopSaleService(
+            ServiceBookService serviceBookService, ReportedSaleService sales, EventPublisher eventPublisher) {
+        this.serviceBookService = serviceBookService;
         this.sales = sales;
-        this.events = events;
+        this.eventPublisher = eventPublisher;
     }
 
     /** Takes the place and the day from the customer. A workshop is not told who has the item according to the record. */
     public Optional<CareRefusal> report(String scanned, PlaceInput where, LocalDate day) {
-        Optional<WritingServiceBooks.OpenBook> found = books.open(scanned);
+        Optional<ServiceBookService.OpenBook> found = serviceBookService.open(scanned);
         if (found.isEmpty()) {
             return Optional.of(CareRefusal.NOT_A_WORKSHOP);
         }
@@ -44,13 +45,15 @@ public class WorkshopSaleService {
             return Optional.of(CareRefusal.SALE_DAY);
         }
         String number = item.issued().ref() + " #" + (item.issued().index() + 1);
-        String workshop = books.workshopName(item.issued().brand(), found.get().party());
-        Recorded recorded = sales.record(
+        String workshop = serviceBookService.workshopName(
+                item.issued().brand(), found.get().party());
+        RecordingResult recorded = sales.record(
                 item.issued(),
                 where,
                 day,
-                sent -> events.publish(new WorkshopSaleReported(sent.outboxIds().getFirst(), number, workshop)));
-        return recorded instanceof Recorded.NotRecorded not ? Optional.of(refusal(not)) : Optional.empty();
+                sent -> eventPublisher.publish(
+                        new WorkshopSaleReported(sent.outboxIds().getFirst(), number, workshop)));
+        return recorded instanceof RecordingResult.NotRecorded not ? Optional.of(refusal(not)) : Optional.empty();
     }
 
     private static boolean isPossible(LocalDate day, OwnableItem item, PlaceInput where) {
@@ -61,7 +64,7 @@ public class WorkshopSaleService {
                         .isEmpty();
     }
 
-    private static CareRefusal refusal(Recorded.NotRecorded not) {
+    private static CareRefusal refusal(RecordingResult.NotRecorded not) {
         return not.refusals().getFirst().code().equals(BlockReason.SOLD.code())
                 ? CareRefusal.SOLD_ALREADY
                 : CareRefusal.SALE_NOT_REPORTABLE;

@@ -50,15 +50,15 @@ final class TapHistory {
         lastBrowserHash = stored.browserHash();
     }
 
-    Tap addInvalid(long now) {
+    TagTapStatus addInvalid(long now) {
         if (countDoubt(now)) {
             invalid++;
         }
-        return new Tap(Tap.Result.INVALID, 0);
+        return new TagTapStatus(TagTapStatus.Result.INVALID, 0);
     }
 
     /** A source that reuses links again and again counts once. The browser of the newest tap gets its first answer for a minute. */
-    Tap add(SunMessage message, int sourceHash, int browserHash, long now) {
+    TagTapStatus add(SunMessage message, int sourceHash, int browserHash, long now) {
         boolean newChip = !counters.containsKey(message.uid());
         int highest = counters.getOrDefault(message.uid(), 0);
         if (newChip && counters.size() == CHIPS_MAX) {
@@ -73,7 +73,7 @@ final class TapHistory {
                 reused++;
                 reuseSourceHash = sourceHash;
             }
-            return new Tap(Tap.Result.REUSED, message.counter());
+            return new TagTapStatus(TagTapStatus.Result.REUSED, message.counter());
         }
         int gap = message.counter() - highest - 1;
         if (gap >= SKIPPED_READS_MIN && gap > skipped) {
@@ -87,8 +87,9 @@ final class TapHistory {
         return accepted(message);
     }
 
-    private Tap accepted(SunMessage message) {
-        return new Tap(counters.size() > 1 ? Tap.Result.SEVERAL_CHIPS : Tap.Result.FRESH, message.counter());
+    private TagTapStatus accepted(SunMessage message) {
+        return new TagTapStatus(
+                counters.size() > 1 ? TagTapStatus.Result.SEVERAL_CHIPS : TagTapStatus.Result.FRESH, message.counter());
     }
 
     private boolean countDoubt(long now) {

@@ -19,13 +19,13 @@ final class TapReceipt {
 
     private TapReceipt() {}
 
-    static String of(Tap tap, TagKeys keys, String userAgent, long now) {
+    static String of(TagTapStatus tap, TagKeys keys, String userAgent, long now) {
         String content = tap.result() + "." + tap.counter() + "." + (now + VALID.toMillis());
         return content + "." + keys.seal(content + " " + userAgent);
     }
 
     /** A receipt that is old, changed, or of another item or browser says nothing about the tag. */
-    static Tap read(String receipt, TagKeys keys, String userAgent, long now) {
+    static TagTapStatus read(String receipt, TagKeys keys, String userAgent, long now) {
         Matcher parts = FORM.matcher(receipt);
         boolean holds = parts.matches()
                 && now < Long.parseLong(parts.group(4))
@@ -33,7 +33,7 @@ final class TapReceipt {
                         HexFormat.of().parseHex(parts.group(5)),
                         HexFormat.of().parseHex(keys.seal(parts.group(1) + " " + userAgent)));
         return holds
-                ? new Tap(Tap.Result.valueOf(parts.group(2)), Integer.parseInt(parts.group(3)))
-                : new Tap(Tap.Result.EARLIER, 0);
+                ? new TagTapStatus(TagTapStatus.Result.valueOf(parts.group(2)), Integer.parseInt(parts.group(3)))
+                : new TagTapStatus(TagTapStatus.Result.EARLIER, 0);
     }
 }

@@ -2,9 +2,9 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.goods.arrival.ArrivalQueries;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.PresentingBrand;
+import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -14,12 +14,12 @@ import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.CertificationQueries;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
-import com.jitrace.app.sync.readmodel.Cursor;
+import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -36,7 +36,11 @@ class BatchFactsReader {
             CertificationQueries.PRODUCTS_TABLE,
             CertificationQueries.BATCHES_TABLE);
     private static final QueryCache.Query<BatchFlags> FLAGS = new QueryCache.Query<>(Stream.of(
-                    List.of("delivery_report", "site", PresentingBrand.SETTINGS_TABLE, ArrivalQueries.CONFIRMATIONS),
+                    List.of(
+                            "delivery_report",
+                            "site",
+                            BrandPresentationService.SETTINGS_TABLE,
+                            ArrivalQueries.CONFIRMATIONS),
                     GoodsMarkRepository.TABLES,
                     SupplyLinkQueries.TABLES,
                     AlertRepository.TABLES)
@@ -59,9 +63,9 @@ class BatchFactsReader {
 
     record LotFacts(String label, LotDays days) {}
 
-    private final Catalogue catalogue;
+    private final ProductCatalogue productCatalogue;
     private final ReadModelQueries readModelQueries;
-    private final Commitments commitments;
+    private final CommitmentFactory commitmentFactory;
     private final QueryCache cache;
     private final VerificationQueries verificationQueries;
     private final ProductRepository productRepository;
@@ -70,17 +74,17 @@ class BatchFactsReader {
 
     @Inject
     BatchFactsReader(
-            Catalogue catalogue,
+            ProductCatalogue productCatalogue,
             ReadModelQueries readModelQueries,
-            Commitments commitments,
+            CommitmentFactory commitmentFactory,
             QueryCache cache,
             VerificationQueries verificationQueries,
             ProductRepository productRepository,
             LotRepository lotRepository,
             BatchQueries batchQueries) {
-        this.catalogue = catalogue;
+        this.productCatalogue = productCatalogue;
         this.readModelQueries = readModelQueries;
-        this.commitments = commitments;
+        this.commitmentFactory = commitmentFactory;
         this.cache = cache;
         this.verificationQueries = verificationQueries;
         this.productRepository = productRepository;
@@ -88,7 +92,7 @@ class BatchFactsReader {
         this.batchQueries = batchQueries;
     }
 
-    BatchFacts of(IssuedItem item, Cursor cursor) {
+    BatchFacts of(IssuedItem item, ReadModelCursor cursor) {
         return cache.get(BATCH, List.of(item.ref(), cursor.rightsHeight()), () -> {
             Optional<Product> product = productRepository.find(item.productId());
             Optional<String> certified =
@@ -118,7 +122,7 @@ class BatchFactsReader {
                 () -> new LotFacts(
                         batchQueries
                                 .findLot(id)
-                                .map(lot -> commitments.openedText(lot.commitment(), "lot"))
+                                .map(lot -> commitmentFactory.openedText(lot.commitment(), "lot"))
                                 .orElse(""),
                         lotRepository
                                 .findProductionLot(id)
@@ -130,6 +134,6 @@ class BatchFactsReader {
         return cache.get(
                 EARLIER_SHEET,
                 List.of(product.id(), product.sheetHash(), time),
-                () -> catalogue.asDescribedAt(product, time));
+                () -> productCatalogue.asDescribedAt(product, time));
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
 
@@ -11,9 +11,10 @@ public final class CityText {
 
     /** The official name of the area's city, in Chinese for China; "" for a region or country, also if it is itself a city. */
     public static String of(String area) {
-        String city = Divisions.city(area);
-        return Divisions.known(city)
-                ? Regions.shortName(city, Areas.country(city).equals("CN") ? Language.CHINESE : Language.ENGLISH)
+        String city = AdministrativeDivisions.city(area);
+        return AdministrativeDivisions.known(city)
+                ? Regions.shortName(
+                        city, AreaHierarchy.country(city).equals("CN") ? Language.CHINESE : Language.ENGLISH)
                 : "";
     }
 }

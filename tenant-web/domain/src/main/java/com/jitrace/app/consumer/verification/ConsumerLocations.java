@@ -1,9 +1,9 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.geo.Divisions;
-import com.jitrace.app.geo.Towns;
+import com.jitrace.app.geo.NearestTownFinder;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,15 +19,17 @@ public final class ConsumerLocations {
     /** The cities or regions that a device found around its position, the nearest first; empty if one is unknown, or a county. */
     public static Optional<CheckLocation> near(List<String> codes) {
         boolean valid = !codes.isEmpty()
-                && codes.size() <= Towns.CITIES_MAX
-                && codes.stream().allMatch(code -> Areas.known(code) || (isDivision(code) && Divisions.isCity(code)));
+                && codes.size() <= NearestTownFinder.CITIES_MAX
+                && codes.stream()
+                        .allMatch(code -> AreaHierarchy.known(code)
+                                || (isDivision(code) && AdministrativeDivisions.isCity(code)));
         return valid
                 ? Optional.of(CheckLocation.located(
-                        codes.stream().map(Areas::fromChain).distinct().toList()))
+                        codes.stream().map(AreaHierarchy::fromChain).distinct().toList()))
                 : Optional.empty();
     }
 
     private static boolean isDivision(String code) {
-        return !code.contains("+") && Divisions.known(code);
+        return !code.contains("+") && AdministrativeDivisions.known(code);
     }
 }

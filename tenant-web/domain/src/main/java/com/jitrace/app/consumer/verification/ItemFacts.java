@@ -1,16 +1,16 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
-import com.jitrace.app.consumer.unsealing.Seal;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.consumer.unsealing.SealStatus;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Owner;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,23 +40,23 @@ record ItemFacts(
         Optional<Verdict.Recall> recall,
         ItemWay way,
         Set<String> markets,
-        History history,
+        CheckHistory history,
         boolean doubted,
         String builtInto,
         boolean supplied,
         ItemLabel label,
         Verdict.Record record,
-        Seal seal) {
+        SealStatus seal) {
     String status() {
         return state.status();
     }
 
-    Optional<Owner> owner() {
-        return Owner.of(journey.stream().map(Verdict.Step::event).toList());
+    Optional<ItemOwnership> owner() {
+        return ItemOwnership.of(journey.stream().map(Verdict.Step::event).toList());
     }
 
     boolean isStolen() {
-        return owner().filter(Owner::stolen).isPresent();
+        return owner().filter(ItemOwnership::stolen).isPresent();
     }
 
     /** Whether one of the shown parts is in this condition. */
@@ -71,17 +71,18 @@ record ItemFacts(
 
     /** The same down to its division, if the city is a known one. */
     String lastPlace() {
-        return sale.map(Verdict.Sale::area).orElseGet(() -> Areas.fromChain(way.lastPlace()));
+        return sale.map(Verdict.Sale::area).orElseGet(() -> AreaHierarchy.fromChain(way.lastPlace()));
     }
 
     /** Whether goods can reach this ISO 3166-2 region from the item's channel in ordinary ways: it is in the same country, or one of the brand's markets. */
     boolean isWithinReach(String region) {
-        return way.isInCountryOf(region) || Areas.overlap(markets, region);
+        return way.isInCountryOf(region) || AreaHierarchy.overlap(markets, region);
     }
 
     /** Whether the place is in one of the brand's markets, or in the country in which the item was last recorded. */
     boolean isAtHome(String place) {
-        return Areas.overlap(markets, place) || Areas.contains(Areas.country(way.lastRegion()), place);
+        return AreaHierarchy.overlap(markets, place)
+                || AreaHierarchy.contains(AreaHierarchy.country(way.lastRegion()), place);
     }
 
     int checksSinceSale() {

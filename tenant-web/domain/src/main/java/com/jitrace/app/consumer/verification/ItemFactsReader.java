@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.unsealing.Seal;
+import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
@@ -12,14 +12,14 @@ import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.ShownPartQueries;
-import com.jitrace.app.sync.journey.KnownJourneys;
+import com.jitrace.app.sync.journey.JourneyCache;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
-import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.KnownRights;
+import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RightsCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -76,24 +76,27 @@ class ItemFactsReader {
 
     /** The facts, and what a proof needs beside them. */
     record Gathered(
-            ItemFacts facts, BatchFactsReader.BatchFacts batch, ItemHistoryReader.Journey journey, Cursor cursor) {}
+            ItemFacts facts,
+            BatchFactsReader.BatchFacts batch,
+            ItemHistoryReader.Journey journey,
+            ReadModelCursor cursor) {}
 
     /** @param brandParty the brand's party on the chain */
     Gathered gather(IssuedItem item, String brandParty, ProjectionProgress.Progress progress, long now) {
         List<Outbox.OnTheWay> pending = freshness.pending(item);
-        KnownJourneys.ItemAtCursor recorded = history.recorded(item, progress);
+        JourneyCache.ItemAtCursor recorded = history.recorded(item, progress);
         ReadModelQueries.StateAtCursor current = recorded.current();
         ItemState state = current.state();
-        Cursor cursor = current.cursor();
+        ReadModelCursor cursor = current.cursor();
         BatchFactsReader.BatchFacts batch = batches.of(item, cursor);
         BatchFactsReader.LotFacts lot = batches.lot(state.lot());
         Optional<Product> product = batch.product();
         ItemHistoryReader.Journey opened = history.journey(recorded.steps(), brandParty);
         List<Verdict.Step> journey = opened.steps();
         ProjectionProgress.Block asOf = progress.completeAt(cursor);
-        KnownRights.Rights inForce = holders.rightsAt(item.brand(), cursor);
-        Territories territories =
-                new Territories(brandParty, item.productId(), batch.sheet(), inForce.authorisations(), asOf.time());
+        RightsCache.Rights inForce = holders.rightsAt(item.brand(), cursor);
+        SalesTerritoryFinder territories = new SalesTerritoryFinder(
+                brandParty, item.productId(), batch.sheet(), inForce.authorisations(), asOf.time());
         BatchFlags flags = batches.flags(item);
         WholeProduct whole = state.status().equals(ItemState.CONSUMED)
                 ? WholeProduct.around(
@@ -129,7 +132,7 @@ class ItemFactsReader {
                 freshness.of(verificationQueries.waiting(item, state, pending), asOf, now),
                 product.filter(Product::recordsUnsealing)
                         .map(any -> history.seal(item, journey))
-                        .orElse(Seal.UNWATCHED));
+                        .orElse(SealStatus.UNWATCHED));
         return new Gathered(facts, batch, opened, cursor);
     }
 

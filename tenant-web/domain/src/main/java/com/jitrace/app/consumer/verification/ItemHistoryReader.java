@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.scananalysis.History;
-import com.jitrace.app.consumer.scananalysis.KnownChecks;
-import com.jitrace.app.consumer.unsealing.Seal;
+import com.jitrace.app.consumer.scananalysis.CheckHistory;
+import com.jitrace.app.consumer.scananalysis.CheckedItemCache;
+import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.consumer.unsealing.Unsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingRepository;
 import com.jitrace.app.consumer.unsealing.UnsealingStep;
@@ -11,16 +11,16 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.supply.recall.RecallNotice;
+import com.jitrace.app.sync.document.CommitmentOpening;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.DocumentRepository;
-import com.jitrace.app.sync.document.Opening;
-import com.jitrace.app.sync.document.OpeningRepository;
-import com.jitrace.app.sync.journey.KnownJourneys;
+import com.jitrace.app.sync.journey.JourneyCache;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.KnownRecalls;
-import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RecallCache;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.chain.entry.ItemName;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -35,41 +35,41 @@ import java.util.stream.Collectors;
 /** Reads an item's journey, sale and recall, with the texts that the chain has only as hashes. */
 @ApplicationScoped
 class ItemHistoryReader {
-    private final KnownRecalls recalls;
+    private final RecallCache recallCache;
     private final DocumentRepository documentRepository;
-    private final KnownJourneys journeys;
+    private final JourneyCache journeyCache;
     private final QueryCache cache;
-    private final KnownChecks checks;
+    private final CheckedItemCache checkedItemCache;
     private final UnsealingRepository unsealingRepository;
-    private final OpeningRepository openingRepository;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
 
     @Inject
     ItemHistoryReader(
-            KnownRecalls recalls,
+            RecallCache recallCache,
             DocumentRepository documentRepository,
-            KnownJourneys journeys,
+            JourneyCache journeyCache,
             QueryCache cache,
-            KnownChecks checks,
+            CheckedItemCache checkedItemCache,
             UnsealingRepository unsealingRepository,
-            OpeningRepository openingRepository) {
-        this.checks = checks;
+            CommitmentOpeningRepository commitmentOpeningRepository) {
+        this.checkedItemCache = checkedItemCache;
         this.cache = cache;
-        this.journeys = journeys;
-        this.recalls = recalls;
+        this.journeyCache = journeyCache;
+        this.recallCache = recallCache;
         this.documentRepository = documentRepository;
         this.unsealingRepository = unsealingRepository;
-        this.openingRepository = openingRepository;
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
     /** @param openings of the steps' commitments by commitment, unless they were erased */
-    record Journey(List<Verdict.Step> steps, Map<String, Opening> openings) {}
+    record Journey(List<Verdict.Step> steps, Map<String, CommitmentOpening> openings) {}
 
-    KnownJourneys.ItemAtCursor recorded(IssuedItem item, ProjectionProgress.Progress progress) {
-        return journeys.of(item.brand(), new ItemName(item.ref(), item.index()), progress.dueHeight());
+    JourneyCache.ItemAtCursor recorded(IssuedItem item, ProjectionProgress.Progress progress) {
+        return journeyCache.of(item.brand(), new ItemName(item.ref(), item.index()), progress.dueHeight());
     }
 
-    History checks(IssuedItem item, long now) {
-        return checks.of(item.brand(), item.ref(), item.index(), now);
+    CheckHistory checks(IssuedItem item, long now) {
+        return checkedItemCache.of(item.brand(), item.ref(), item.index(), now);
     }
 
     Journey journey(List<ItemEvent> events, String brandParty) {
@@ -78,12 +78,12 @@ class ItemHistoryReader {
                 .filter(opening -> !opening.isEmpty())
                 .distinct()
                 .toList();
-        List<Opening> known =
-                cache.get(Opening.OF_COMMITMENTS, commitments, () -> openingRepository.findAll(commitments));
-        Map<String, Opening> openings = (known.size() == commitments.size()
+        List<CommitmentOpening> known = cache.get(
+                CommitmentOpening.OF_COMMITMENTS, commitments, () -> commitmentOpeningRepository.findAll(commitments));
+        Map<String, CommitmentOpening> openings = (known.size() == commitments.size()
                         ? known
-                        : openingRepository.findAll(commitments))
-                .stream().collect(Collectors.toMap(Opening::commitment, opening -> opening));
+                        : commitmentOpeningRepository.findAll(commitments))
+                .stream().collect(Collectors.toMap(CommitmentOpening::commitment, opening -> opening));
         List<Verdict.Step> steps = new ArrayList<>();
         String region = events.stream()
                 .map(ItemEvent::region)
@@ -92,7 +92,7 @@ class ItemHistoryReader {
                 .orElse("");
         for (ItemEvent event : events) {
             region = event.region().isEmpty() ? region : event.region();
-            Optional<Opening> opening = Optional.ofNullable(openings.get(event.opening()));
+            Optional<CommitmentOpening> opening = Optional.ofNullable(openings.get(event.opening()));
             steps.add(new Verdict.Step(
                     event,
                     opening.map(opened -> opened.text("city")).orElse(""),
@@ -118,7 +118,7 @@ class ItemHistoryReader {
             return Optional.empty();
         }
         List<ItemEvent> events = journey.stream().map(Verdict.Step::event).toList();
-        List<ItemEvent> purchases = Owner.purchases(events);
+        List<ItemEvent> purchases = ItemOwnership.purchases(events);
         // sales before the claim of an unsold item were taken back; its own place stands right before it
         long from = events.stream()
                 .filter(event ->
@@ -135,8 +135,8 @@ class ItemHistoryReader {
     }
 
     /** The row counts, because it is written at once. The chain stands in for one that a restore has lost. */
-    Seal seal(IssuedItem item, List<Verdict.Step> journey) {
-        return new Seal(
+    SealStatus seal(IssuedItem item, List<Verdict.Step> journey) {
+        return new SealStatus(
                 true,
                 unsealingRepository
                         .find(item.ref(), item.index())
@@ -151,7 +151,7 @@ class ItemHistoryReader {
 
     Optional<Verdict.Recall> recall(
             IssuedItem item, Optional<Product> product, String lotLabel, ReadModelQueries.StateAtCursor state) {
-        List<RecallFlag> flags = recalls.ofItem(item.productId(), item.ref(), item.index(), state);
+        List<RecallFlag> flags = recallCache.ofItem(item.productId(), item.ref(), item.index(), state);
         if (flags.isEmpty()) {
             return Optional.empty();
         }

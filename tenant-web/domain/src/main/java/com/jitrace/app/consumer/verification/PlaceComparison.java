@@ -3,9 +3,9 @@ package com.jitrace.app.consumer.verification;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Regions;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +32,7 @@ public record PlaceComparison(
     private static final LoadingCache<String, List<String>> CITIES = Caffeine.newBuilder()
             .maximumSize(CACHED_REGIONS_MAX)
             .executor(Runnable::run)
-            .build(Divisions::citiesIn);
+            .build(AdministrativeDivisions::citiesIn);
 
     public PlaceComparison {
         territory = Set.copyOf(territory);
@@ -59,11 +59,11 @@ public record PlaceComparison(
 
     /** The areas for which the item was shipped, the nearest to the consumer first. A county could give its dealer away, so its prefecture stands for it. */
     public List<String> destination() {
-        return Areas.withoutParts(List.copyOf(territory)).stream()
+        return AreaHierarchy.withoutParts(List.copyOf(territory)).stream()
                 .filter(area -> !area.equals("*"))
-                .map(area -> Divisions.isCounty(area) ? Divisions.city(area) : area)
+                .map(area -> AdministrativeDivisions.isCounty(area) ? AdministrativeDivisions.city(area) : area)
                 .distinct()
-                .sorted(Comparator.comparing((String area) -> !Areas.overlap(area, consumer.area()))
+                .sorted(Comparator.comparing((String area) -> !AreaHierarchy.overlap(area, consumer.area()))
                         .thenComparingDouble(this::kilometresToCentre)
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
@@ -71,27 +71,27 @@ public record PlaceComparison(
 
     /** The country in which a consumer most likely checks the item, or "". */
     public String country() {
-        String last = Areas.country(lastPlace);
-        return Areas.overlap(territory, last)
+        String last = AreaHierarchy.country(lastPlace);
+        return AreaHierarchy.overlap(territory, last)
                 ? last
                 : territory.stream()
                         .filter(area -> !area.equals("*"))
-                        .map(Areas::country)
+                        .map(AreaHierarchy::country)
                         .min(Comparator.naturalOrder())
                         .orElse(last);
     }
 
     /** To the destination if the consumer is outside it, else to the last place. Empty within the same city, and for a place too wide to measure from. */
     public Optional<Distance> distance() {
-        if (!consumer.located() && !Divisions.isCity(Divisions.city(consumer.area()))) {
+        if (!consumer.located() && !AdministrativeDivisions.isCity(AdministrativeDivisions.city(consumer.area()))) {
             return Optional.empty();
         }
-        String last = Divisions.city(lastPlace);
+        String last = AdministrativeDivisions.city(lastPlace);
         return destination().stream()
                 .findFirst()
-                .filter(area -> !Areas.overlap(area, consumer.area()) && !isCountry(area))
+                .filter(area -> !AreaHierarchy.overlap(area, consumer.area()) && !isCountry(area))
                 .or(() -> Optional.of(last).filter(area -> !area.isEmpty() && !isCountry(area)))
-                .filter(area -> !Areas.overlap(area, consumer.area()))
+                .filter(area -> !AreaHierarchy.overlap(area, consumer.area()))
                 .flatMap(this::distanceTo);
     }
 
@@ -103,16 +103,16 @@ public record PlaceComparison(
                 .min(Comparator.naturalOrder())
                 .map(kilometres -> Math.round(kilometres / ROUNDED_TO_KILOMETRES) * ROUNDED_TO_KILOMETRES)
                 .filter(rounded -> rounded > 0)
-                .map(rounded -> new Distance(Divisions.city(area), rounded));
+                .map(rounded -> new Distance(AdministrativeDivisions.city(area), rounded));
     }
 
     private double kilometresToCentre(String area) {
         return consumer.isEmpty()
                 ? Double.POSITIVE_INFINITY
-                : Divisions.kilometres(consumer.area(), area).orElse(Double.POSITIVE_INFINITY);
+                : AdministrativeDivisions.kilometres(consumer.area(), area).orElse(Double.POSITIVE_INFINITY);
     }
 
     private static boolean isCountry(String area) {
-        return area.equals(Areas.country(area));
+        return area.equals(AreaHierarchy.country(area));
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.consumer.verification;
 
 import com.ibm.icu.text.ListFormatter;
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Texts;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ public final class PlaceWording {
         boolean withinTolerance = comparison.consumer().located()
                 && verdict.isSaid(VerdictRules.IN_MARKET)
                 && !destination.isEmpty()
-                && !Areas.overlap(destination, verdict.place());
+                && !AreaHierarchy.overlap(destination, verdict.place());
         return withinTolerance
                 ? Optional.of(text.say("place.tolerance"))
                 : Stream.of(VerdictRules.NEIGHBOURING, VerdictRules.TOO_WIDE)
@@ -104,7 +104,7 @@ public final class PlaceWording {
     }
 
     private String lastCity() {
-        return name(Divisions.city(comparison.lastPlace()));
+        return name(AdministrativeDivisions.city(comparison.lastPlace()));
     }
 
     private String name(String area) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.goods.adoption.AdoptedSerials;
+import com.jitrace.app.goods.adoption.AdoptedSerialLookup;
 import com.jitrace.app.goods.code.CodeLookup;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -17,5 +17,5 @@ public record ProofData(
         CodeLookup.CodeOpening opening,
         SortedSet<Long> leaves,
         SortedSet<String> units,
-        Proof.Said said,
-        Optional<AdoptedSerials.SerialOpening> serial) {}
+        VerdictProof.Said said,
+        Optional<AdoptedSerialLookup.SerialOpening> serial) {}

@@ -1,10 +1,10 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.goods.adoption.AdoptedSerials;
+import com.jitrace.app.goods.adoption.AdoptedSerialLookup;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.sync.readmodel.Cursor;
-import com.jitrace.app.sync.readmodel.KnownRecalls;
+import com.jitrace.app.sync.readmodel.ReadModelCursor;
+import com.jitrace.app.sync.readmodel.RecallCache;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,16 +20,19 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class ProofDataReader {
     private final CodeLookup codeLookup;
-    private final KnownRecalls recalls;
-    private final AdoptedSerials serials;
+    private final RecallCache recallCache;
+    private final AdoptedSerialLookup adoptedSerialLookup;
     private final UnitRepository unitRepository;
 
     @Inject
     ProofDataReader(
-            CodeLookup codeLookup, KnownRecalls recalls, AdoptedSerials serials, UnitRepository unitRepository) {
-        this.serials = serials;
+            CodeLookup codeLookup,
+            RecallCache recallCache,
+            AdoptedSerialLookup adoptedSerialLookup,
+            UnitRepository unitRepository) {
+        this.adoptedSerialLookup = adoptedSerialLookup;
         this.codeLookup = codeLookup;
-        this.recalls = recalls;
+        this.recallCache = recallCache;
         this.unitRepository = unitRepository;
     }
 
@@ -45,14 +48,15 @@ class ProofDataReader {
         journey.forEach(step -> leaves.add(step.event().leafIndex()));
         leaves.addAll(unitRepository.leaves(units));
         addRecalls(item, gathered.cursor(), leaves);
-        Optional<AdoptedSerials.SerialOpening> serial = codeLookup.serial(item).flatMap(printed -> serials.open(item));
+        Optional<AdoptedSerialLookup.SerialOpening> serial =
+                codeLookup.serial(item).flatMap(printed -> adoptedSerialLookup.open(item));
         serial.ifPresent(opening -> leaves.add(opening.leaf()));
         return new ProofData(codeLookup.open(item), leaves, units, said(gathered), serial);
     }
 
     /** Adds recalls of this item and their lifting. */
-    private void addRecalls(IssuedItem item, Cursor cursor, Collection<Long> leaves) {
-        recalls.ofSingleItems(item.ref(), cursor).stream()
+    private void addRecalls(IssuedItem item, ReadModelCursor cursor, Collection<Long> leaves) {
+        recallCache.ofSingleItems(item.ref(), cursor).stream()
                 .filter(flag ->
                         flag.target().first() <= item.index() && flag.target().last() >= item.index())
                 .forEach(flag -> {
@@ -63,14 +67,14 @@ class ProofDataReader {
                 });
     }
 
-    private static Proof.Said said(ItemFactsReader.Gathered gathered) {
-        List<Proof.Opened> openings = gathered.journey().steps().stream()
+    private static VerdictProof.Said said(ItemFactsReader.Gathered gathered) {
+        List<VerdictProof.Opened> openings = gathered.journey().steps().stream()
                 .map(step -> step.event().opening())
                 .distinct()
                 .flatMap(commitment ->
                         Stream.ofNullable(gathered.journey().openings().get(commitment)))
-                .map(opening -> new Proof.Opened(opening.salt(), opening.content()))
+                .map(opening -> new VerdictProof.Opened(opening.salt(), opening.content()))
                 .toList();
-        return new Proof.Said(openings, gathered.batch().certifiedSheet());
+        return new VerdictProof.Said(openings, gathered.batch().certifiedSheet());
     }
 }

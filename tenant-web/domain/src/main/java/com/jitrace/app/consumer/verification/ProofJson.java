@@ -35,7 +35,7 @@ final class ProofJson {
         this.out = out;
     }
 
-    void write(Proof proof) {
+    void write(VerdictProof proof) {
         out.append("{\"state\":");
         state(proof.state());
         proof.serial()
@@ -49,7 +49,7 @@ final class ProofJson {
         out.append('}');
     }
 
-    private void item(Proof.OfItem item) {
+    private void item(VerdictProof.OfItem item) {
         CanonicalJson own = CanonicalJson.EMPTY
                 .with("item", item.id())
                 .with("salt", HexFormat.of().formatHex(item.code().salt()))

@@ -1,6 +1,6 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.tap.Tap;
+import com.jitrace.app.consumer.tap.TagTapStatus;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -8,20 +8,22 @@ import java.util.Optional;
 final class TagRules {
     private TagRules() {}
 
-    static Verdict apply(Verdict verdict, Tap tap) {
+    static Verdict apply(Verdict verdict, TagTapStatus tap) {
         Verdict.Reason reason = reason(tap, verdict.isSaid(VerdictRules.EXPLAINED));
-        boolean inOrder = verdict.state() == State.MATCH || verdict.state() == State.OPEN;
-        State lowered = switch (reason.answer()) {
+        boolean inOrder = verdict.state() == VerdictState.MATCH || verdict.state() == VerdictState.OPEN;
+        VerdictState lowered = switch (reason.answer()) {
             case FITS -> verdict.state();
-            case NOT_CHECKED -> State.OPEN;
-            case DIFFERS -> State.REPEATED;
+            case NOT_CHECKED -> VerdictState.OPEN;
+            case DIFFERS -> VerdictState.REPEATED;
         };
         return verdict.with(inOrder ? lowered : verdict.state(), reason);
     }
 
     /** @param explained whether the brand has marked the code so, for example after it replaced a broken tag */
-    private static Verdict.Reason reason(Tap tap, boolean explained) {
-        Tap.Result result = explained && tap.result() == Tap.Result.SEVERAL_CHIPS ? Tap.Result.FRESH : tap.result();
+    private static Verdict.Reason reason(TagTapStatus tap, boolean explained) {
+        TagTapStatus.Result result = explained && tap.result() == TagTapStatus.Result.SEVERAL_CHIPS
+                ? TagTapStatus.Result.FRESH
+                : tap.result();
         Verdict.Answer answer = switch (result) {
             case FRESH -> Verdict.Answer.FITS;
             case NONE, EARLIER -> Verdict.Answer.NOT_CHECKED;
@@ -42,16 +44,16 @@ final class TagRules {
     }
 
     /** The first screen when the tag suggests a copy. */
-    static Optional<Variant> warning(Verdict verdict) {
+    static Optional<VerdictVariant> warning(Verdict verdict) {
         return reasonOf(verdict)
                 .filter(reason -> reason.answer() == Verdict.Answer.DIFFERS)
-                .map(reason -> new Variant("REPEATED." + reason.detail(), "amber"));
+                .map(reason -> new VerdictVariant("REPEATED." + reason.detail(), "amber"));
     }
 
     /** The first screen when a tap is what the item lacks. */
-    static Optional<Variant> invitation(Verdict verdict) {
+    static Optional<VerdictVariant> invitation(Verdict verdict) {
         return reasonOf(verdict)
                 .filter(reason -> reason.answer() == Verdict.Answer.NOT_CHECKED)
-                .map(reason -> new Variant("OPEN." + reason.detail(), "blue"));
+                .map(reason -> new VerdictVariant("OPEN." + reason.detail(), "blue"));
     }
 }

@@ -1,17 +1,17 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.scananalysis.History;
-import com.jitrace.app.consumer.unsealing.Seal;
+import com.jitrace.app.consumer.scananalysis.CheckHistory;
+import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.consumer.unsealing.Unsealing;
 import com.jitrace.app.consumer.unsealing.UnsealingStep;
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.sync.readmodel.ItemEvent;
-import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,7 @@ import java.util.stream.Stream;
  * @param label what should be printed on the item
  */
 public record Verdict(
-        State state,
+        VerdictState state,
         String code,
         Optional<IssuedItem> item,
         String brand,
@@ -67,7 +67,8 @@ public record Verdict(
         inside = List.copyOf(inside);
     }
 
-    public static Verdict withoutItem(State state, String code, String brand, Optional<Recall> recall, long now) {
+    public static Verdict withoutItem(
+            VerdictState state, String code, String brand, Optional<Recall> recall, long now) {
         return new Verdict(
                 state,
                 code,
@@ -94,15 +95,15 @@ public record Verdict(
 
     /** Whether a restore may have lost something that speaks against the item. */
     public boolean mayLackWarning() {
-        return isSaid(Wording.RECORDS_LOST) || isSaid(Wording.WARNINGS_LOST);
+        return isSaid(VerdictWording.RECORDS_LOST) || isSaid(VerdictWording.WARNINGS_LOST);
     }
 
     /** Whether it was given without the database. */
     public boolean isWithoutDatabase() {
-        return state == State.UNAVAILABLE || (item.isEmpty() && product.isEmpty() && !brand.isEmpty());
+        return state == VerdictState.UNAVAILABLE || (item.isEmpty() && product.isEmpty() && !brand.isEmpty());
     }
 
-    public Verdict with(State newState, Reason further) {
+    public Verdict with(VerdictState newState, Reason further) {
         return new Verdict(
                 newState,
                 code,
@@ -203,12 +204,12 @@ public record Verdict(
 
         /** The division of its city, if that is a known one. */
         public Optional<String> division() {
-            return city.isEmpty() ? Optional.empty() : Divisions.of(event.region(), city);
+            return city.isEmpty() ? Optional.empty() : AdministrativeDivisions.of(event.region(), city);
         }
 
         /** Its division or else its region; "" without a place. */
         public String area() {
-            return division().orElse(Areas.fromChain(event.region()));
+            return division().orElse(AreaHierarchy.fromChain(event.region()));
         }
     }
 
@@ -236,12 +237,12 @@ public record Verdict(
 
         /** The division of its city, if that is a known one. */
         public Optional<String> division() {
-            return city.isEmpty() ? Optional.empty() : Divisions.of(region, city);
+            return city.isEmpty() ? Optional.empty() : AdministrativeDivisions.of(region, city);
         }
 
         /** Its division or else its region. */
         public String area() {
-            return division().orElse(Areas.fromChain(region));
+            return division().orElse(AreaHierarchy.fromChain(region));
         }
     }
 
@@ -284,7 +285,13 @@ public record Verdict(
      * @param checksSinceSale 0 for an item that is not sold
      */
     public record Standing(
-            String status, String lot, int checks, int regions, String firstCheck, int checksSinceSale, Seal seal) {
+            String status,
+            String lot,
+            int checks,
+            int regions,
+            String firstCheck,
+            int checksSinceSale,
+            SealStatus seal) {
         /** From this number on, checks are more than a buyer and a few friends make. */
         static final int MANY_CHECKS = 6;
 
@@ -293,11 +300,11 @@ public record Verdict(
 
         /** For a product whose hidden codes do not mean "opened". */
         public Standing(String status, String lot, int checks, int regions, String firstCheck, int checksSinceSale) {
-            this(status, lot, checks, regions, firstCheck, checksSinceSale, Seal.UNWATCHED);
+            this(status, lot, checks, regions, firstCheck, checksSinceSale, SealStatus.UNWATCHED);
         }
 
         public String firstMonth() {
-            return History.month(firstCheck);
+            return CheckHistory.month(firstCheck);
         }
     }
 
@@ -350,12 +357,12 @@ public record Verdict(
 
     /** The item's adopted serial, or "". */
     public String serial() {
-        return argumentOf(PublicSerials.ADOPTED);
+        return argumentOf(PublicSerialLookup.ADOPTED);
     }
 
     /** Whether it is about a product only, because its serials can be guessed. */
     public boolean isGuessable() {
-        return isSaid(PublicSerials.GUESSABLE);
+        return isSaid(PublicSerialLookup.GUESSABLE);
     }
 
     /** The events of the journey. */
@@ -371,8 +378,8 @@ public record Verdict(
                 .toList();
     }
 
-    public Optional<Owner> owner() {
-        return Owner.of(events());
+    public Optional<ItemOwnership> owner() {
+        return ItemOwnership.of(events());
     }
 
     public Optional<Unsealing> unsealing() {
@@ -394,7 +401,7 @@ public record Verdict(
 
     /** Whether the item counts as sold only because a buyer registered it. */
     public boolean isSoldByBuyersWord() {
-        return sale.isPresent() && Owner.isSaleUnrecorded(events());
+        return sale.isPresent() && ItemOwnership.isSaleUnrecorded(events());
     }
 
     /** Whether the record shows that an earlier holder may know the hidden code. */

@@ -6,8 +6,8 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.supply.assembly.ShownPart;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.sync.readmodel.ReportedSteps;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -22,11 +22,11 @@ public final class VerdictJson {
 
     private VerdictJson() {}
 
-    public static JsonObject of(Verdict verdict, Optional<Proof> proof, Language language) {
+    public static JsonObject of(Verdict verdict, Optional<VerdictProof> proof, Language language) {
         return JsonFactory.read(text(verdict, proof, language));
     }
 
-    public static String text(Verdict verdict, Optional<Proof> proof, Language language) {
+    public static String text(Verdict verdict, Optional<VerdictProof> proof, Language language) {
         StringBuilder text = new StringBuilder(USUAL_CHARACTERS).append(withoutProof(verdict, language));
         proof.ifPresent(present -> {
             text.setLength(text.length() - 1);
@@ -37,7 +37,7 @@ public final class VerdictJson {
     }
 
     private static JsonObject withoutProof(Verdict verdict, Language language) {
-        Wording wording = new Wording(verdict, Texts.in(language));
+        VerdictWording wording = new VerdictWording(verdict, Texts.in(language));
         JsonObjectBuilder json = JsonFactory.object()
                 .add("state", verdict.state().name())
                 .add("assessment", wording.assessment().name())
@@ -181,7 +181,7 @@ public final class VerdictJson {
     }
 
     /** What the public record says of an owner. */
-    public static JsonObjectBuilder owner(Owner owner) {
+    public static JsonObjectBuilder owner(ItemOwnership owner) {
         JsonObjectBuilder json = JsonFactory.object()
                 .add("key", owner.key())
                 .add("entry", owner.since().entry())

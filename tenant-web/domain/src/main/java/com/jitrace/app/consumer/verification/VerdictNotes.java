@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,11 +9,11 @@ import java.util.Optional;
 
 /** Words the notes below a verdict: about the tag, the lot's days, the owner, uncertified acts and, if it matters, the age of the record. */
 final class VerdictNotes {
-    private final Wording wording;
+    private final VerdictWording wording;
     private final Verdict verdict;
     private final Texts text;
 
-    VerdictNotes(Wording wording) {
+    VerdictNotes(VerdictWording wording) {
         this.wording = wording;
         this.verdict = wording.verdict();
         this.text = wording.text();
@@ -26,17 +26,17 @@ final class VerdictNotes {
                         && !wording.colour().equals("red"))
                 .ifPresent(tag -> notes.add(wording.why(tag)));
         wording.opened().filter(any -> !wording.variant().isAboutSeal()).ifPresent(notes::add);
-        if (verdict.label().isExpired() && !wording.variant().equals(Variant.EXPIRED)) {
+        if (verdict.label().isExpired() && !wording.variant().equals(VerdictVariant.EXPIRED)) {
             notes.add(text.say("note.expired", wording.expiry()));
         }
         verdict.label().passedBestBefore().ifPresent(last -> notes.add(text.say("note.best-before", text.day(last))));
         verdict.owner()
-                .flatMap(Owner::recovery)
+                .flatMap(ItemOwnership::recovery)
                 .ifPresent(recovery -> notes.add(text.say("note.recovery", wording.day(recovery.from()))));
         registration().ifPresent(notes::add);
         verdict.reasons().stream()
-                .filter(reason -> Wording.isOfRestore(reason) || verdict.state() == State.UNAVAILABLE)
-                .filter(reason -> !(reason.detail().equals(Wording.WARNINGS_LOST)
+                .filter(reason -> VerdictWording.isOfRestore(reason) || verdict.state() == VerdictState.UNAVAILABLE)
+                .filter(reason -> !(reason.detail().equals(VerdictWording.WARNINGS_LOST)
                         && wording.colour().equals("red")))
                 .forEach(reason -> notes.add(wording.why(reason)));
         verdict.label().possibleRecalls().forEach(possible -> notes.add(possibleRecall(possible)));
@@ -52,7 +52,7 @@ final class VerdictNotes {
             return verdict.isHiddenCodeKnown() ? Optional.of(text.say("note.code-known")) : Optional.empty();
         }
         return verdict.owner()
-                .map(Owner::registration)
+                .map(ItemOwnership::registration)
                 .filter(registration -> registration.disputedAt().isPresent())
                 .map(registration -> registration
                         .voidableFrom()

@@ -7,8 +7,8 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,23 +19,23 @@ import java.util.Optional;
 @ApplicationScoped
 class VerdictReader {
     private final Databases databases;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final CodeLookup codeLookup;
     private final ItemFactsReader factsReader;
     private final ProofDataReader proofReader;
-    private final CustomerRecalls customerRecalls;
+    private final CustomerRecallFinder customerRecallFinder;
 
     @Inject
     VerdictReader(
             Databases databases,
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             CodeLookup codeLookup,
             ItemFactsReader factsReader,
             ProofDataReader proofReader,
-            CustomerRecalls customerRecalls) {
-        this.customerRecalls = customerRecalls;
+            CustomerRecallFinder customerRecallFinder) {
+        this.customerRecallFinder = customerRecallFinder;
         this.databases = databases;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.codeLookup = codeLookup;
         this.factsReader = factsReader;
         this.proofReader = proofReader;
@@ -49,8 +49,9 @@ class VerdictReader {
     }
 
     private Optional<ProvableVerdict> judge(OrganisationId issuer, Code code, Asked asked) {
-        Optional<Organisation> brand = organisations.find(issuer);
-        String brandParty = organisations.ownParty(issuer).map(Party::id).orElse("");
+        Optional<Organisation> brand = organisationDirectory.find(issuer);
+        String brandParty =
+                organisationDirectory.ownParty(issuer).map(Party::id).orElse("");
         ProjectionProgress.Progress progress = factsReader.progressOf(issuer);
         Optional<Known> known = databases.readOnly(
                 issuer,
@@ -60,7 +61,7 @@ class VerdictReader {
                                 || asked.gtin().get().equals(item.gtin().value()))
                         .map(item -> known(item, brandParty, progress, asked)));
         return known.map(found -> new ProvableVerdict(
-                customerRecalls.addTo(verdict(found, brand, asked.location())),
+                customerRecallFinder.addTo(verdict(found, brand, asked.location())),
                 found.ground(),
                 Optional.of(found.facts().checked(found.item()))));
     }
@@ -91,7 +92,7 @@ class VerdictReader {
                         .map(reason -> known.serial()
                                 .filter(serial -> reason.question() == Verdict.Question.ISSUED)
                                 .map(serial -> new Verdict.Reason(
-                                        reason.question(), reason.answer(), PublicSerials.ADOPTED, serial.text()))
+                                        reason.question(), reason.answer(), PublicSerialLookup.ADOPTED, serial.text()))
                                 .orElse(reason))
                         .toList(),
                 facts.journey(),

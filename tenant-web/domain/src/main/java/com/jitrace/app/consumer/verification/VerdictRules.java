@@ -1,18 +1,18 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CodeMark;
-import com.jitrace.app.consumer.scananalysis.History;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
-import com.jitrace.app.consumer.scananalysis.Level;
-import com.jitrace.app.consumer.scananalysis.Score;
+import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
+import com.jitrace.app.consumer.scananalysis.SuspicionScore;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.consumer.verification.Verdict.Reason;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.NearestTownFinder;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.geo.Towns;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.supply.assembly.ShownPart;
@@ -27,7 +27,7 @@ import java.util.Set;
  *
  * <p>A missing record is never held against the consumer, and nothing is green against something that is known.
  */
-record VerdictRules(State state, List<Reason> reasons) {
+record VerdictRules(VerdictState state, List<Reason> reasons) {
     /** A part inside is recalled, but not the item. */
     static final String PART_RECALLED = "status.part-recalled";
 
@@ -95,30 +95,32 @@ record VerdictRules(State state, List<Reason> reasons) {
                 && facts.seal().unsealing().isPresent();
     }
 
-    /** Checks the conditions in the order of {@link State}; the caller has handled mistyped and unknown codes. */
-    private static State state(ItemFacts facts, List<Reason> reasons) {
+    /** Checks the conditions in the order of {@link VerdictState}; the caller has handled mistyped and unknown codes. */
+    private static VerdictState state(ItemFacts facts, List<Reason> reasons) {
         if (facts.recall().isPresent()) {
-            return State.RECALLED;
+            return VerdictState.RECALLED;
         } else if (facts.isStolen()) {
-            return State.STOLEN;
+            return VerdictState.STOLEN;
         } else if (isRetiredUnsold(facts)) {
-            return State.RETIRED;
+            return VerdictState.RETIRED;
         } else if (facts.status().equals(ItemState.CANCELLED) || facts.status().equals(ItemState.DESTROYED)) {
-            return State.CANCELLED;
+            return VerdictState.CANCELLED;
         } else if (facts.status().equals(ItemState.ISSUED) || facts.status().isEmpty()) {
-            return State.NOT_RELEASED;
+            return VerdictState.NOT_RELEASED;
         } else if (facts.status().equals(ItemState.CONSUMED)
                 || facts.way().isGone()
                 || isExpiredUnsold(facts)
                 || isOpenedUnsold(facts)
                 || has(reasons, Question.PLACE, Answer.DIFFERS)) {
-            return State.MISMATCH;
+            return VerdictState.MISMATCH;
         } else if (facts.status().equals(ItemState.SOLD)) {
-            return State.SOLD;
+            return VerdictState.SOLD;
         } else if (has(reasons, Question.HISTORY, Answer.DIFFERS)) {
-            return State.REPEATED;
+            return VerdictState.REPEATED;
         }
-        return reasons.stream().allMatch(reason -> reason.answer() == Answer.FITS) ? State.MATCH : State.OPEN;
+        return reasons.stream().allMatch(reason -> reason.answer() == Answer.FITS)
+                ? VerdictState.MATCH
+                : VerdictState.OPEN;
     }
 
     /** A sale stays true after the brand's last licence, and its buyer goes on reading it. */
@@ -238,29 +240,29 @@ record VerdictRules(State state, List<Reason> reasons) {
 
     private static boolean isWiderThan(Set<String> territory, CheckLocation location) {
         List<String> inside = territory.stream()
-                .filter(area -> location.areas().anyMatch(one -> Areas.overlap(area, one)))
+                .filter(area -> location.areas().anyMatch(one -> AreaHierarchy.overlap(area, one)))
                 .toList();
-        return !Divisions.isCity(Divisions.city(location.area()))
+        return !AdministrativeDivisions.isCity(AdministrativeDivisions.city(location.area()))
                 && !inside.isEmpty()
-                && inside.stream().allMatch(Divisions::known);
+                && inside.stream().allMatch(AdministrativeDivisions::known);
     }
 
     /** Whether one of the consumer's cities is that of the place. Towns as close as Lyon and Villeurbanne count as one. */
     private static boolean isAt(String place, CheckLocation location) {
-        String city = Divisions.city(place);
+        String city = AdministrativeDivisions.city(place);
         return location.areas()
-                .map(Divisions::city)
-                .anyMatch(area -> Areas.overlap(city, area)
-                        || (Divisions.known(city)
-                                && Divisions.known(area)
-                                && Divisions.kilometres(city, area).stream()
-                                        .anyMatch(kilometres -> kilometres <= Towns.TOLERANCE_KILOMETRES)));
+                .map(AdministrativeDivisions::city)
+                .anyMatch(area -> AreaHierarchy.overlap(city, area)
+                        || (AdministrativeDivisions.known(city)
+                                && AdministrativeDivisions.known(area)
+                                && AdministrativeDivisions.kilometres(city, area).stream()
+                                        .anyMatch(kilometres -> kilometres <= NearestTownFinder.TOLERANCE_KILOMETRES)));
     }
 
     /** The answer depends on earlier checks, and on the brand's marks and alerts. It is the same for every consumer. */
     private static Reason history(ItemFacts facts) {
         CodeMark mark = facts.history().mark();
-        Score score = facts.history().score();
+        SuspicionScore score = facts.history().score();
         String points = String.valueOf(Math.round(score.total()));
         if (mark == CodeMark.COPIED) {
             return new Reason(Question.HISTORY, Answer.DIFFERS, COPIED, "");
@@ -268,9 +270,9 @@ record VerdictRules(State state, List<Reason> reasons) {
             return new Reason(Question.HISTORY, Answer.NOT_CHECKED, SHOWN_IN_PUBLIC, "");
         } else if (facts.way().mark() == GoodsMark.TESTER) {
             return new Reason(Question.HISTORY, Answer.NOT_CHECKED, TESTER, "");
-        } else if (score.level() == Level.RED) {
+        } else if (score.level() == SuspicionLevel.RED) {
             return new Reason(Question.HISTORY, Answer.DIFFERS, WIDESPREAD, points);
-        } else if (score.level() == Level.AMBER) {
+        } else if (score.level() == SuspicionLevel.AMBER) {
             return new Reason(
                     Question.HISTORY,
                     Answer.DIFFERS,
@@ -282,7 +284,7 @@ record VerdictRules(State state, List<Reason> reasons) {
 
     /** One keen owner makes many checks too, so they warn only after a crowded day. */
     private static Reason belowAmber(ItemFacts facts) {
-        History history = facts.history();
+        CheckHistory history = facts.history();
         boolean explained = history.mark() == CodeMark.EXPLAINED;
         boolean often = explained
                 ? history.score().total() >= OFTEN_POINTS && history.checks() >= OFTEN_CHECKS

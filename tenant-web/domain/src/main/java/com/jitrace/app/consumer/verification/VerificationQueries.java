@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.arrival.DeliveryConfirmationQueries;
 import com.jitrace.app.goods.catalogue.BrandPresentationRepository;
 import com.jitrace.app.goods.code.IssuedItem;
@@ -110,7 +110,7 @@ class VerificationQueries {
         return siteRepository.where(
                 Sql.of(
                         "kind = 'ONLINE_SHOP' AND region LIKE ? AND closed = 0 AND (party = '' OR party IN (?))",
-                        Areas.country(region) + "%",
+                        AreaHierarchy.country(region) + "%",
                         partners),
                 onlineShopsMax);
     }

@@ -18,10 +18,10 @@
  * <table>
  *   <tr><th>cache <th>content <th>invalidated
  *   <tr><td>the caches of {@code goods.code} <td>keys and trees of batches <td>never
- *   <tr><td>{@code KnownJourneys} <td>states and steps, in pages of 16,384 items <td>when a block moves the items, or
+ *   <tr><td>{@code JourneyCache} <td>states and steps, in pages of 16,384 items <td>when a block moves the items, or
  *       after 15 minutes
- *   <tr><td>{@code KnownRights} <td>licences, authorisations <td>when a block changes them
- *   <tr><td>{@code KnownChecks} <td>which items were checked before <td>renewed from the log {@code first_check}
+ *   <tr><td>{@code RightsCache} <td>licences, authorisations <td>when a block changes them
+ *   <tr><td>{@code CheckedItemCache} <td>which items were checked before <td>renewed from the log {@code first_check}
  *   <tr><td>{@code QueryCache} <td>the cursor, cities of steps, products, lots, recalls, shops, brands' texts, API
  *       keys, sums of goods <td>when one of the query's tables changes
  *   <tr><td>the chain's {@code Publication}, {@code ProofJson} <td>proofs of entries and states, and their JSON <td>at

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route;
 
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.grantor.Grantor;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * A standing connection to another system.
  *
- * @param settings with the secrets only after {@link RouteSecrets#open}
+ * @param settings with the secrets only after {@link RouteSecretStore#open}
  * @param key the id of the API key in whose name it works
  */
 public record Route(
@@ -60,7 +60,7 @@ public record Route(
 
     /** The id of the receipt for a file or a document. */
     public String receiptId(String document) {
-        return Secrets.sha256(id + "/" + document);
+        return SecretTokens.sha256(id + "/" + document);
     }
 
     /** The settings may hold secrets. */

@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.route;
 
 import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * @param line of a table, or the number of an event; 0 for neither
  * @param code stable, for programs
  */
-public record RouteFault(int line, String column, String value, String code, Translated sentence, String suggestion) {
+public record RouteFault(
+        int line, String column, String value, String code, BilingualText sentence, String suggestion) {
     /** The column of a fault in an EPCIS document. */
     public static final String EVENT = "event";
 
@@ -22,14 +23,14 @@ public record RouteFault(int line, String column, String value, String code, Tra
         column = cut(column, CHARACTERS_MAX);
         value = cut(value, CHARACTERS_MAX);
         suggestion = cut(suggestion, CHARACTERS_MAX);
-        sentence = new Translated(cut(sentence.english(), CHARACTERS_MAX), cut(sentence.chinese(), CHARACTERS_MAX));
+        sentence = new BilingualText(cut(sentence.english(), CHARACTERS_MAX), cut(sentence.chinese(), CHARACTERS_MAX));
     }
 
     public static RouteFault of(String key, Object... arguments) {
-        return worded(key, Translated.of(key, arguments));
+        return worded(key, BilingualText.of(key, arguments));
     }
 
-    public static RouteFault worded(String code, Translated sentence) {
+    public static RouteFault worded(String code, BilingualText sentence) {
         return new RouteFault(0, "", "", code, sentence, "");
     }
 

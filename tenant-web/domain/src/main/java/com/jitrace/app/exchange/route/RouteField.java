@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route;
 
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import java.util.List;
 
 /**
@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param choices the only values, the first being the usual one; empty for a typed value
  */
-public record RouteField(String id, Translated label, Input input, boolean required, List<String> choices) {
+public record RouteField(String id, BilingualText label, Input input, boolean required, List<String> choices) {
     public enum Input {
         LINE,
         PAIRS,
@@ -29,8 +29,8 @@ public record RouteField(String id, Translated label, Input input, boolean requi
         return new RouteField(id, label(id), Input.CHOICE, false, choices);
     }
 
-    private static Translated label(String id) {
-        return Translated.of("routes.field." + id);
+    private static BilingualText label(String id) {
+        return BilingualText.of("routes.field." + id);
     }
 
     public boolean isSecret() {

@@ -1,14 +1,19 @@
 package com.jitrace.app.exchange.route;
 
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import java.util.List;
 
 /** A connector at one of its places, with the settings that a route of this kind has. */
 public record RouteKind(
-        String connector, RoutePlace place, Translated name, Translated help, Work work, List<RouteField> fields) {
+        String connector,
+        RoutePlace place,
+        BilingualText name,
+        BilingualText help,
+        Work work,
+        List<RouteField> fields) {
     public enum Work {
         TABLES_IN,
         EPCIS_IN,
@@ -23,8 +28,8 @@ public record RouteKind(
     }
 
     /** What the route's key needs. EPCIS events hold codes, which a key for reading does not get. */
-    public Scope scope() {
-        return work == Work.TABLES_OUT ? Scope.READ : Scope.CAPTURE;
+    public ApiKeyScope scope() {
+        return work == Work.TABLES_OUT ? ApiKeyScope.READ : ApiKeyScope.CAPTURE;
     }
 
     /** Suppliers sell nothing. */

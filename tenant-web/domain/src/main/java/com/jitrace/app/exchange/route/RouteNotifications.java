@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.route;
 
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
@@ -11,13 +11,13 @@ import jakarta.enterprise.inject.Produces;
 @ApplicationScoped
 class RouteNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying) {
-        return new Notifier("route-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("route-notifications", notificationCreator)
                 .on(ExchangeFailed.TYPE, ExchangeFailed.class, RouteNotifications::message);
     }
 
     private static Notifier.Message message(ExchangeFailed failed) {
-        return new Addressees.Administrators()
+        return new NotificationRecipients.Administrators()
                 .get(ExchangeFailed.TYPE, failed.name(), "/console/routes.xhtml?id=" + failed.route())
                 .onceAnHour(failed.route() + "/");
     }

@@ -47,7 +47,7 @@ class RouteReceiptRepository {
 
     void write(RouteReceipt receipt) {
         RouteDocument document = receipt.document();
-        DocumentOutcome outcome = receipt.outcome();
+        DocumentResult outcome = receipt.outcome();
         Sql.of(
                         "REPLACE INTO route_receipt (id, route_id, name, arrival, content, state, count, submissions, capture, faults, changed_at) VALUES (?)",
                         List.of(
@@ -70,8 +70,8 @@ class RouteReceiptRepository {
                 row.getString("route_id"),
                 new RouteDocument(
                         row.getString("id"), row.getString("name"), row.getString("arrival"), row.getString("content")),
-                new DocumentOutcome(
-                        DocumentOutcome.State.valueOf(row.getString("state")),
+                new DocumentResult(
+                        DocumentResult.State.valueOf(row.getString("state")),
                         row.getInt("count"),
                         RouteJson.list(row.getString("submissions"), Long[].class),
                         row.getString("capture"),
@@ -118,7 +118,7 @@ class RouteReceiptRepository {
                 .number(session);
     }
 
-    List<RouteReceipt> inState(String routeId, DocumentOutcome.State state) {
+    List<RouteReceipt> inState(String routeId, DocumentResult.State state) {
         return newest(Sql.of("route_id = ? AND state = ?", routeId, state.name()));
     }
 

@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.grantor.GrantorFactQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -39,7 +39,7 @@ public class RouteRepository {
         if (Sql.of("SELECT id FROM route WHERE id = ? FOR UPDATE", id)
                 .texts(session)
                 .isEmpty()) {
-            throw new RouteFailure("routes.gone");
+            throw new RouteException("routes.gone");
         }
     }
 
@@ -78,7 +78,9 @@ public class RouteRepository {
     }
 
     long firstDueAt() {
-        return Sql.of("SELECT COALESCE(MIN(GREATEST(due_at, lease_until)), ?) FROM route WHERE paused = 0", Chore.NEVER)
+        return Sql.of(
+                        "SELECT COALESCE(MIN(GREATEST(due_at, lease_until)), ?) FROM route WHERE paused = 0",
+                        ScheduledTask.NEVER)
                 .number(session);
     }
 
@@ -116,7 +118,7 @@ public class RouteRepository {
         if (Sql.of("SELECT id FROM route WHERE ? FOR UPDATE", isHeld(leased))
                 .texts(session)
                 .isEmpty()) {
-            throw new RouteFailure("routes.busy");
+            throw new RouteException("routes.busy");
         }
         Sql.of("UPDATE route SET progress = ? WHERE id = ?", progress, leased.id())
                 .execute(session);

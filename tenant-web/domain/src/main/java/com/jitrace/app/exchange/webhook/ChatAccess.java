@@ -51,12 +51,12 @@ record ChatAccess(ChatFormat format, String address, String signingSecret) {
         JsonObjectBuilder body = format.body(messages);
         String target = address;
         if (!signingSecret.isEmpty() && format == ChatFormat.DINGTALK) {
-            String sign = WebhookSecrets.hmac(bytes(signingSecret), now.toEpochMilli() + "\n" + signingSecret);
+            String sign = WebhookSecretStore.hmac(bytes(signingSecret), now.toEpochMilli() + "\n" + signingSecret);
             target += (address.contains("?") ? "&" : "?") + "timestamp=" + now.toEpochMilli() + "&sign="
                     + URLEncoder.encode(sign, StandardCharsets.UTF_8);
         } else if (!signingSecret.isEmpty() && format == ChatFormat.FEISHU) {
             body.add("timestamp", Long.toString(now.getEpochSecond()))
-                    .add("sign", WebhookSecrets.hmac(bytes(now.getEpochSecond() + "\n" + signingSecret), ""));
+                    .add("sign", WebhookSecretStore.hmac(bytes(now.getEpochSecond() + "\n" + signingSecret), ""));
         }
         return OutboundRequest.of(
                 "POST",

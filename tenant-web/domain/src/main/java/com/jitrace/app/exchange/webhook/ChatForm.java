@@ -17,17 +17,17 @@ public record ChatForm(String label, String url, String signingSecret, ChatSetti
         signingSecret = signingSecret.strip();
     }
 
-    Optional<ManagingWebhooks.NotSaved> fault() {
+    Optional<WebhookService.NotSaved> fault() {
         if (label.length() > WebhookForm.LABEL_CHARACTERS_MAX) {
-            return Optional.of(new ManagingWebhooks.NotSaved("label", "webhook.label-length"));
+            return Optional.of(new WebhookService.NotSaved("label", "webhook.label-length"));
         } else if (settings.topics().isEmpty()) {
-            return Optional.of(new ManagingWebhooks.NotSaved("topics", "webhook.no-topics"));
+            return Optional.of(new WebhookService.NotSaved("topics", "webhook.no-topics"));
         } else if (!signingSecret.isEmpty() && !settings.format().signs()) {
-            return Optional.of(new ManagingWebhooks.NotSaved("signingSecret", "webhook.no-signature"));
+            return Optional.of(new WebhookService.NotSaved("signingSecret", "webhook.no-signature"));
         }
         return signingSecret.matches("[!-~]{0," + SECRET_CHARACTERS_MAX + "}")
                 ? Optional.empty()
-                : Optional.of(new ManagingWebhooks.NotSaved("signingSecret", "webhook.signing-secret-form"));
+                : Optional.of(new WebhookService.NotSaved("signingSecret", "webhook.signing-secret-form"));
     }
 
     /** Its name and what is shown of its address. */

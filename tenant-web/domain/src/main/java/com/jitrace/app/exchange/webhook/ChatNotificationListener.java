@@ -14,15 +14,18 @@ import java.util.Map;
 @ApplicationScoped
 class ChatNotificationListener implements NotificationListener {
     private final ChatRepository chatRepository;
-    private final MessageQueue messageQueue;
+    private final WebhookMessageQueue webhookMessageQueue;
     private final MailSettings mailSettings;
     private final Clock clock;
 
     @Inject
     ChatNotificationListener(
-            ChatRepository chatRepository, MessageQueue messageQueue, MailSettings mailSettings, Clock clock) {
+            ChatRepository chatRepository,
+            WebhookMessageQueue webhookMessageQueue,
+            MailSettings mailSettings,
+            Clock clock) {
         this.chatRepository = chatRepository;
-        this.messageQueue = messageQueue;
+        this.webhookMessageQueue = webhookMessageQueue;
         this.mailSettings = mailSettings;
         this.clock = clock;
     }
@@ -35,7 +38,7 @@ class ChatNotificationListener implements NotificationListener {
                 String sentence =
                         news.critical() ? texts.say("webhook.critical", news.sentence(texts)) : news.sentence(texts);
                 chatRepository.queue(webhook.id(), message(news.kind(), key, sentence, news.link()), clock.millis());
-                messageQueue.wakeAfterCommit();
+                webhookMessageQueue.wakeAfterCommit();
             });
         }
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.webhook;
 
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.event.StoredEvent;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -38,6 +38,6 @@ public record NewMessage(String type, String key, String body, Map<String, Strin
 
     /** The same fact has the same id, also after a restore from a backup. */
     String id(String webhook) {
-        return "msg_" + Secrets.sha256(webhook + " " + type + " " + key).substring(0, 32);
+        return "msg_" + SecretTokens.sha256(webhook + " " + type + " " + key).substring(0, 32);
     }
 }

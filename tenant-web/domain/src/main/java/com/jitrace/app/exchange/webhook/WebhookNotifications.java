@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.webhook;
 
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
@@ -11,8 +11,8 @@ import jakarta.enterprise.inject.Produces;
 @ApplicationScoped
 class WebhookNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying) {
-        return new Notifier("webhook-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("webhook-notifications", notificationCreator)
                 .on(WebhookFailed.TYPE, WebhookFailed.class, WebhookNotifications::message);
     }
 
@@ -22,7 +22,7 @@ class WebhookNotifications {
             case GIVEN_UP -> "webhook.given-up";
             case SWITCHED_OFF -> "webhook.switched-off";
         };
-        return new Addressees.Administrators()
+        return new NotificationRecipients.Administrators()
                 .get(kind, failed.label(), "/console/connections.xhtml?id=" + failed.webhook());
     }
 }

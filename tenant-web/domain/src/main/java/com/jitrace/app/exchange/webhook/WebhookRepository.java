@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.grantor.GrantorFactQueries;
 import com.jitrace.app.organisation.notification.NotificationTopic;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.text.Language;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -51,7 +51,7 @@ public class WebhookRepository {
                                 + " COALESCE((SELECT due_at FROM webhook_message m WHERE m.webhook_id = w.id AND m.state = 'PENDING' ORDER BY due_at LIMIT 1), ?)))"
                                 + " FROM webhook w WHERE state = 'ON'",
                         newEvents,
-                        Chore.NEVER)
+                        ScheduledTask.NEVER)
                 .sums(session);
     }
 

@@ -24,6 +24,6 @@ class WebhookTables implements TableOwner {
                         .deletedAfter(WEBHOOK_MESSAGE_KEPT, "due_at", "state <> 'PENDING'")
                         .deletedAfter(PENDING_KEPT, "due_at"),
                 DatabaseTable.ofOrganisation("webhook_secret")
-                        .deletedAfter(WebhookSecrets.OVERLAP, "replaced_at", "replaced_at > 0"));
+                        .deletedAfter(WebhookSecretStore.OVERLAP, "replaced_at", "replaced_at > 0"));
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.extension.editing;
 
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.Unit;
 import com.jitrace.spi.ValueType;
 import com.jitrace.spi.packfile.FactType;
@@ -29,7 +29,7 @@ public record FieldInput(
         FieldDefinition.Target target,
         String step,
         FactType type,
-        Translated label,
+        BilingualText label,
         String unit,
         List<String> choices,
         boolean required,

@@ -1,6 +1,6 @@
 package com.jitrace.app.extension.editing;
 
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.packfile.Condition;
 import com.jitrace.spi.packfile.Facts;
@@ -25,7 +25,7 @@ public final class PackFileEdits {
     /** @param id "" for a new one */
     public record OwnStepInput(
             String id,
-            Translated label,
+            BilingualText label,
             boolean afterSale,
             List<String> endedBy,
             boolean resultShown,
@@ -33,7 +33,7 @@ public final class PackFileEdits {
 
     /** @param id "" for a new one */
     public record FileKindInput(
-            String id, Translated label, boolean shown, boolean closed, boolean certificate, boolean bySuppliers) {}
+            String id, BilingualText label, boolean shown, boolean closed, boolean certificate, boolean bySuppliers) {}
 
     /** @param id "" for a new one */
     public record RuleInput(
@@ -42,7 +42,7 @@ public final class PackFileEdits {
             List<Condition> when,
             List<Condition> require,
             Finding.Severity effect,
-            Translated text) {}
+            BilingualText text) {}
 
     /** @param id of the part that was added or changed */
     record Edited(PackFile file, String id) {}

@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.TextEncoding;
 import com.jitrace.spi.packfile.PackFile;
 import com.jitrace.spi.packfile.PackFileReader;
@@ -39,9 +39,9 @@ public class RuleSetDraftService {
     }
 
     /** A field of products or lots applies at once, unless only the draft has it. */
-    public ListOutcome saveField(FieldInput input) {
+    public SaveResult saveField(FieldInput input) {
         if (!input.faults().isEmpty()) {
-            return new ListOutcome.NotStored(input.faults());
+            return new SaveResult.NotStored(input.faults());
         }
         return unitOfWork.inTransaction(() -> {
             Optional<PackFile> draft = ruleSets.lockDraft().file();
@@ -56,32 +56,32 @@ public class RuleSetDraftService {
             PackFile applied =
                     PackFileEdits.field(published, input.withId(changed.id())).file();
             List<FieldFault> faults = Stream.of(changed.file(), applied)
-                    .flatMap(file -> PackFileFaults.of(file, published, false).stream())
+                    .flatMap(file -> PackFileFaultFinder.of(file, published, false).stream())
                     .distinct()
                     .toList();
             if (!faults.isEmpty()) {
-                return new ListOutcome.NotStored(faults);
+                return new SaveResult.NotStored(faults);
             } else if (ruleSets.pending().isPresent()) {
-                return ListOutcome.NotStored.of("", "own-rules.pending");
+                return SaveResult.NotStored.of("", "own-rules.pending");
             }
             if (!applied.equals(published)) {
                 ruleSets.addWithoutNote(applied, unitOfWork.user().accountId(), unitOfWork.now());
             }
             ruleSets.storeDraft(Optional.of(changed.file()).filter(file -> draft.isPresent() && !file.equals(applied)));
-            return new ListOutcome.Stored(
+            return new SaveResult.Stored(
                     List.of(OwnRules.PACK + "." + changed.id()), known ? 0 : 1, known ? 1 : 0, List.of());
         });
     }
 
-    public ListOutcome saveStep(PackFileEdits.OwnStepInput input) {
+    public SaveResult saveStep(PackFileEdits.OwnStepInput input) {
         return change(file -> PackFileEdits.step(file, input), false);
     }
 
-    public ListOutcome saveFileKind(PackFileEdits.FileKindInput input) {
+    public SaveResult saveFileKind(PackFileEdits.FileKindInput input) {
         return change(file -> PackFileEdits.fileKind(file, input), false);
     }
 
-    public ListOutcome saveRule(PackFileEdits.RuleInput input) {
+    public SaveResult saveRule(PackFileEdits.RuleInput input) {
         return change(file -> PackFileEdits.rule(file, published(), input), false);
     }
 
@@ -90,7 +90,7 @@ public class RuleSetDraftService {
      *
      * @param part {@code rule.ID}, {@code step.ID}, {@code file.ID} or {@code field.ID}
      */
-    public ListOutcome remove(String part) {
+    public SaveResult remove(String part) {
         return change(file -> new PackFileEdits.Edited(PackFileEdits.without(file, part), ""), false);
     }
 
@@ -102,26 +102,26 @@ public class RuleSetDraftService {
     }
 
     /** Adds the fields, steps and rules of an installed pack's template. Those with an id that the brand has stay as they are. */
-    public ListOutcome copyTemplate(String pack) {
+    public SaveResult copyTemplate(String pack) {
         return installed
                 .template(pack)
                 .map(template ->
                         change(file -> new PackFileEdits.Edited(PackFileEdits.adding(file, template), ""), false))
-                .orElseGet(() -> ListOutcome.NotStored.of("pack", "own-rules.no-template", pack));
+                .orElseGet(() -> SaveResult.NotStored.of("pack", "own-rules.no-template", pack));
     }
 
     /** Replaces the draft. */
-    public ListOutcome importFile(byte[] json) {
+    public SaveResult importFile(byte[] json) {
         if (json.length > FILE_BYTES_MAX) {
-            return ListOutcome.NotStored.of("", "own-rules.too-large", FILE_BYTES_MAX >> 10);
+            return SaveResult.NotStored.of("", "own-rules.too-large", FILE_BYTES_MAX >> 10);
         }
         String text = new String(json, TextEncoding.unicodeOf(json)).replaceFirst("^\uFEFF", "");
         if (text.contains("\uFFFD")) {
-            return ListOutcome.NotStored.of("", "own-rules.not-unicode");
+            return SaveResult.NotStored.of("", "own-rules.not-unicode");
         }
         return switch (PackFileReader.read(text)) {
             case PackFileReader.NotRead refused ->
-                new ListOutcome.NotStored(List.of(PackFileFaults.ofImport(refused.fault())));
+                new SaveResult.NotStored(List.of(PackFileFaultFinder.ofImport(refused.fault())));
             case PackFileReader.Read read -> change(file -> new PackFileEdits.Edited(read.file(), ""), true);
         };
     }
@@ -133,7 +133,7 @@ public class RuleSetDraftService {
         });
     }
 
-    private ListOutcome change(Function<PackFile, PackFileEdits.Edited> edit, boolean imported) {
+    private SaveResult change(Function<PackFile, PackFileEdits.Edited> edit, boolean imported) {
         return unitOfWork.inTransaction(() -> {
             Optional<PackFile> draft = ruleSets.lockDraft().file();
             PackFile published = published();
@@ -141,16 +141,16 @@ public class RuleSetDraftService {
         });
     }
 
-    private ListOutcome storeDraft(PackFileEdits.Edited edited, PackFile published, boolean imported) {
+    private SaveResult storeDraft(PackFileEdits.Edited edited, PackFile published, boolean imported) {
         PackFile file = PackFileEdits.keepingClosed(edited.file(), published);
-        List<FieldFault> faults = PackFileFaults.of(file, published, imported);
+        List<FieldFault> faults = PackFileFaultFinder.of(file, published, imported);
         if (!faults.isEmpty()) {
-            return new ListOutcome.NotStored(faults);
+            return new SaveResult.NotStored(faults);
         } else if (PackFileWriter.write(file).getBytes(StandardCharsets.UTF_8).length > FILE_BYTES_MAX) {
-            return ListOutcome.NotStored.of("", "own-rules.too-large", FILE_BYTES_MAX >> 10);
+            return SaveResult.NotStored.of("", "own-rules.too-large", FILE_BYTES_MAX >> 10);
         }
         ruleSets.storeDraft(Optional.of(file).filter(one -> !one.equals(published)));
-        return new ListOutcome.Stored(edited.id().isEmpty() ? List.of() : List.of(edited.id()), 0, 1, List.of());
+        return new SaveResult.Stored(edited.id().isEmpty() ? List.of() : List.of(edited.id()), 0, 1, List.of());
     }
 
     private PackFile published() {

@@ -2,7 +2,7 @@ package com.jitrace.app.extension.editing;
 
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.sync.chainstatus.ChainRules;
-import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -22,7 +22,7 @@ class RuleSetNoteRepository {
     record Sent(String commitment, long outboxId) {}
 
     private final ChainRules rules;
-    private final Commitments commitments;
+    private final CommitmentFactory commitmentFactory;
     private final Outbox outbox;
     private final ChainGateway chain;
     private final OutboxRepository outboxRepository;
@@ -30,12 +30,12 @@ class RuleSetNoteRepository {
     @Inject
     RuleSetNoteRepository(
             ChainRules rules,
-            Commitments commitments,
+            CommitmentFactory commitmentFactory,
             Outbox outbox,
             ChainGateway chain,
             OutboxRepository outboxRepository) {
         this.rules = rules;
-        this.commitments = commitments;
+        this.commitmentFactory = commitmentFactory;
         this.outbox = outbox;
         this.chain = chain;
         this.outboxRepository = outboxRepository;
@@ -46,7 +46,7 @@ class RuleSetNoteRepository {
     }
 
     Sent send(SignedIn who, String party, int version, String content) {
-        String commitment = commitments.createCommitment(CanonicalJson.EMPTY
+        String commitment = commitmentFactory.createCommitment(CanonicalJson.EMPTY
                 .with(
                         "packFile",
                         Hash.over(content.getBytes(StandardCharsets.UTF_8)).hex())

@@ -5,7 +5,7 @@ import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.extension.ruleset.RuleSetVersion;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.spi.packfile.PackFile;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Puts a published version in force when its note is final. A refused one becomes the draft again, unless there is a newer draft. */
 @ApplicationScoped
-public class RuleSetNoteTask implements Chore {
+public class RuleSetNoteTask implements ScheduledTask {
     private final Databases databases;
     private final RuleSetRepository ruleSets;
     private final RuleSetNoteRepository notes;

@@ -7,10 +7,10 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobRequest;
-import com.jitrace.app.organisation.job.Jobs;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.job.JobService;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.spi.packfile.PackFile;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,21 +27,21 @@ public class RuleSetPublicationService {
 
     private final UnitOfWork unitOfWork;
     private final RuleSetRepository ruleSets;
-    private final Jobs jobs;
-    private final Organisations organisations;
+    private final JobService jobService;
+    private final OrganisationDirectory organisationDirectory;
     private final RuleSetNoteRepository notes;
 
     @Inject
     RuleSetPublicationService(
             UnitOfWork unitOfWork,
             RuleSetRepository ruleSets,
-            Jobs jobs,
+            JobService jobService,
             RuleSetNoteRepository notes,
-            Organisations organisations) {
-        this.organisations = organisations;
+            OrganisationDirectory organisationDirectory) {
+        this.organisationDirectory = organisationDirectory;
         this.unitOfWork = unitOfWork;
         this.ruleSets = ruleSets;
-        this.jobs = jobs;
+        this.jobService = jobService;
         this.notes = notes;
     }
 
@@ -49,20 +49,20 @@ public class RuleSetPublicationService {
     public Optional<Job> startDryRun() {
         return unitOfWork.inTransaction(() -> ruleSets.draft().content().isEmpty()
                 ? Optional.empty()
-                : Optional.of(jobs.start(
+                : Optional.of(jobService.start(
                         new JobRequest(DRY_RUN, String.valueOf(ruleSets.nextNumber()), CanonicalJson.EMPTY, 1))));
     }
 
     /** The version applies when its note is final; one that changes only fields of products and lots applies at once. */
-    public ListOutcome publish() {
+    public SaveResult publish() {
         SignedIn who = unitOfWork.user();
-        String party = organisations.brandParty(who.organisation());
+        String party = organisationDirectory.brandParty(who.organisation());
         return unitOfWork.inTransaction(() -> {
             RuleSetRepository.StoredDraft stored = ruleSets.lockDraft();
             if (stored.content().isEmpty()) {
-                return ListOutcome.NotStored.of("", "own-rules.no-draft");
+                return SaveResult.NotStored.of("", "own-rules.no-draft");
             } else if (ruleSets.pending().isPresent()) {
-                return ListOutcome.NotStored.of("", "own-rules.pending");
+                return SaveResult.NotStored.of("", "own-rules.pending");
             }
             PackFile draft = stored.file().orElseThrow();
             PackFile inForce =
@@ -72,9 +72,9 @@ public class RuleSetPublicationService {
             if (!needsNote(draft, inForce)) {
                 ruleSets.addWithoutNote(draft, who.accountId(), unitOfWork.now());
             } else if (!notes.arePossible()) {
-                return ListOutcome.NotStored.of("", "own-rules.chain-too-old");
+                return SaveResult.NotStored.of("", "own-rules.chain-too-old");
             } else if (stored.dryRun().isEmpty() && needsDryRun(draft, inForce)) {
-                return ListOutcome.NotStored.of("", "own-rules.try-first");
+                return SaveResult.NotStored.of("", "own-rules.try-first");
             } else {
                 RuleSetNoteRepository.Sent note = notes.send(who, party, number, stored.content());
                 ruleSets.add(
@@ -90,7 +90,7 @@ public class RuleSetPublicationService {
                 submissions.add(note.outboxId());
             }
             ruleSets.storeDraft(Optional.empty());
-            return new ListOutcome.Stored(List.of(String.valueOf(number)), 1, 0, submissions);
+            return new SaveResult.Stored(List.of(String.valueOf(number)), 1, 0, submissions);
         });
     }
 

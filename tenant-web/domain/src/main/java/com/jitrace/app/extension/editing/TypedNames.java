@@ -1,6 +1,6 @@
 package com.jitrace.app.extension.editing;
 
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.packfile.LocalizedText;
 import java.util.HashMap;
 import java.util.Locale;
@@ -19,7 +19,7 @@ final class TypedNames {
     }
 
     /** One language is enough. Further languages of the known text stay until its English changes. */
-    static LocalizedText text(Translated typed, LocalizedText known) {
+    static LocalizedText text(BilingualText typed, LocalizedText known) {
         String english = line(typed.english());
         String chinese = line(typed.chinese());
         Map<String, String> all =
@@ -34,7 +34,7 @@ final class TypedNames {
     }
 
     /** The typed id, or else a free one from the English label. */
-    static String id(String typed, Translated label, String otherwise, Predicate<String> isTaken) {
+    static String id(String typed, BilingualText label, String otherwise, Predicate<String> isTaken) {
         if (!typed.isEmpty()) {
             return typed;
         }

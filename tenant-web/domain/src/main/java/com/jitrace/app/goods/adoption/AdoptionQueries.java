@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.adoption;
 
-import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -26,7 +26,7 @@ public class AdoptionQueries {
      *
      * @param gtin "" for those that stand alone
      */
-    public Optional<Adoption> weakestOf(String gtin) {
+    public Optional<SerialAdoption> weakestOf(String gtin) {
         return serialAdoptionRepository
                 .where(Sql.of(
                         "state = 'SENT' AND ? ORDER BY guessable DESC LIMIT 1",
@@ -38,7 +38,7 @@ public class AdoptionQueries {
     /** The batches that have serials. */
     public Set<String> batches() {
         return serialAdoptionRepository.where(Sql.of("state = 'SENT'")).stream()
-                .map(Adoption::ref)
+                .map(SerialAdoption::ref)
                 .collect(Collectors.toSet());
     }
 
@@ -52,7 +52,7 @@ public class AdoptionQueries {
         return serialAdoptionRepository
                 .where(Sql.of("state = 'SENT' AND product_id = ? AND party IN ('', ?)", product, party))
                 .stream()
-                .map(Adoption::ref)
+                .map(SerialAdoption::ref)
                 .toList();
     }
 }

@@ -1,15 +1,15 @@
 package com.jitrace.app.goods.adoption;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.goods.serial.Makers;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.serial.AuthorisedMakers;
 import com.jitrace.app.goods.serial.SerialSpread;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
-import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -33,38 +33,38 @@ class AdoptionRights {
     }
 
     private final UnitOfWork unitOfWork;
-    private final Organisations organisations;
-    private final Catalogue catalogue;
+    private final OrganisationDirectory organisationDirectory;
+    private final ProductCatalogue productCatalogue;
     private final ReadModelQueries readModelQueries;
-    private final Accounts accounts;
+    private final AccountService accountService;
     private final SerialPermitRepository serialPermitRepository;
     private final SerialAdoptionRepository serialAdoptionRepository;
 
     @Inject
     AdoptionRights(
             UnitOfWork unitOfWork,
-            Organisations organisations,
-            Catalogue catalogue,
+            OrganisationDirectory organisationDirectory,
+            ProductCatalogue productCatalogue,
             ReadModelQueries readModelQueries,
-            Accounts accounts,
+            AccountService accountService,
             SerialPermitRepository serialPermitRepository,
             SerialAdoptionRepository serialAdoptionRepository) {
         this.unitOfWork = unitOfWork;
-        this.organisations = organisations;
-        this.catalogue = catalogue;
+        this.organisationDirectory = organisationDirectory;
+        this.productCatalogue = productCatalogue;
         this.readModelQueries = readModelQueries;
-        this.accounts = accounts;
+        this.accountService = accountService;
         this.serialPermitRepository = serialPermitRepository;
         this.serialAdoptionRepository = serialAdoptionRepository;
     }
 
-    /** A brand's catalogue takes only GTINs under its own prefixes. Throws {@link NotAdopted}. */
+    /** A brand's catalogue takes only GTINs under its own prefixes. Throws {@link AdoptionRefusedException}. */
     Right of(String gtin) {
-        return organisations.parties(unitOfWork.user().organisation(), PartyScope.ACTIVE_OR_OFFERED).stream()
+        return organisationDirectory.parties(unitOfWork.user().organisation(), PartyScope.ACTIVE_OR_OFFERED).stream()
                 .flatMap(party ->
-                        catalogue.withGtin(party.tenant(), gtin).flatMap(product -> of(party, product)).stream())
+                        productCatalogue.withGtin(party.tenant(), gtin).flatMap(product -> of(party, product)).stream())
                 .findFirst()
-                .orElseThrow(() -> new NotAdopted(0, "serials.not-yours"));
+                .orElseThrow(() -> new AdoptionRefusedException(0, "serials.not-yours"));
     }
 
     private Optional<Right> of(Party party, Product product) {
@@ -76,20 +76,21 @@ class AdoptionRights {
             return Optional.of(new Right(product, who, "", random || who.has(Role.BRAND_ADMIN)))
                     .filter(own -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER));
         }
-        Makers makers = new Makers(
+        AuthorisedMakers makers = new AuthorisedMakers(
                 unitOfWork.readDatabaseOf(party.tenant(), readModelQueries::authorisations), unitOfWork.now());
         return permit.filter(one -> makers.makes(party.id(), product.id()))
-                .flatMap(one -> accounts.byId(one.grantedBy()))
+                .flatMap(one -> accountService.byId(one.grantedBy()))
                 .map(granter -> new Right(product, granter, party.id(), random));
     }
 
-    /** Call it with the brand's database open. Throws {@link NotAdopted}. */
+    /** Call it with the brand's database open. Throws {@link AdoptionRefusedException}. */
     void requireAllowed(Right right, SerialForm form, SerialSpread spread, int count) {
         String gtin = right.product().gtin();
         if (form.random() && !right.mayStateRandom()) {
-            throw new NotAdopted(0, "serials.random-by-administrator");
+            throw new AdoptionRefusedException(0, "serials.random-by-administrator");
         } else if (form.random() && !spread.looksRandom(serialAdoptionRepository.countUnguessable(gtin))) {
-            throw new NotAdopted(0, AdoptingSerials.NOT_RANDOM, right.product().name());
+            throw new AdoptionRefusedException(
+                    0, SerialAdoptionService.NOT_RANDOM, right.product().name());
         } else if (!right.partner().isEmpty()) {
             long left = serialPermitRepository
                             .find(gtin)
@@ -97,7 +98,7 @@ class AdoptionRights {
                             .orElse(0L)
                     - serialAdoptionRepository.countOfPartners(gtin);
             if (count > left) {
-                throw new NotAdopted(0, "serials.partner-limit", Math.max(0, left));
+                throw new AdoptionRefusedException(0, "serials.partner-limit", Math.max(0, left));
             }
         }
     }

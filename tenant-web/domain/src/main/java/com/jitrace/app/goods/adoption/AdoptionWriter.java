@@ -1,19 +1,19 @@
 package com.jitrace.app.goods.adoption;
 
-import com.jitrace.app.goods.code.BatchRefs;
+import com.jitrace.app.goods.code.BatchRefGenerator;
 import com.jitrace.app.goods.code.CodeBatchRepository;
+import com.jitrace.app.goods.code.CodeIssueJob;
+import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.code.CommitmentTree;
-import com.jitrace.app.goods.code.IssuingCodes;
-import com.jitrace.app.goods.code.OrderingCodes;
 import com.jitrace.app.goods.code.QuotaReservation;
-import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.SerialRow;
 import com.jitrace.app.goods.serial.store.IndexEntry;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialIndexRepository;
 import com.jitrace.app.goods.serial.store.SerialSecret;
-import com.jitrace.app.goods.serial.store.SerialTexts;
+import com.jitrace.app.goods.serial.store.SerialTextReader;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -34,14 +34,14 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The writes of an adoption, whether one transaction has them all or a job has many. Refusals are thrown as {@link NotAdopted}. */
+/** The writes of an adoption, whether one transaction has them all or a job has many. Refusals are thrown as {@link AdoptionRefusedException}. */
 @ApplicationScoped
 class AdoptionWriter {
     private final UnitOfWork unitOfWork;
-    private final BatchRefs refs;
-    private final SerialTexts texts;
+    private final BatchRefGenerator batchRefGenerator;
+    private final SerialTextReader serialTextReader;
     private final QuotaReservation quota;
-    private final IssuingCodes issuing;
+    private final CodeIssueJob codeIssueJob;
     private final Outbox outbox;
     private final SerialAdoptionRepository serialAdoptionRepository;
     private final SerialIndexRepository serialIndexRepository;
@@ -51,20 +51,20 @@ class AdoptionWriter {
     @Inject
     AdoptionWriter(
             UnitOfWork unitOfWork,
-            BatchRefs refs,
-            SerialTexts texts,
+            BatchRefGenerator batchRefGenerator,
+            SerialTextReader serialTextReader,
             QuotaReservation quota,
-            IssuingCodes issuing,
+            CodeIssueJob codeIssueJob,
             Outbox outbox,
             SerialAdoptionRepository serialAdoptionRepository,
             SerialIndexRepository serialIndexRepository,
             CodeBatchRepository codeBatchRepository,
             RightsQueries rightsQueries) {
         this.unitOfWork = unitOfWork;
-        this.refs = refs;
-        this.texts = texts;
+        this.batchRefGenerator = batchRefGenerator;
+        this.serialTextReader = serialTextReader;
         this.quota = quota;
-        this.issuing = issuing;
+        this.codeIssueJob = codeIssueJob;
         this.outbox = outbox;
         this.serialAdoptionRepository = serialAdoptionRepository;
         this.serialIndexRepository = serialIndexRepository;
@@ -74,17 +74,17 @@ class AdoptionWriter {
 
     /** Creates it the first time; call it outside transactions. */
     SerialSecret secret(OrganisationId brand) {
-        Supplier<Optional<SerialSecret>> read = () -> texts.secret(brand);
+        Supplier<Optional<SerialSecret>> read = () -> serialTextReader.secret(brand);
         return unitOfWork.readDatabaseOf(brand, read).orElseGet(() -> {
-            unitOfWork.inDatabaseOf(brand, () -> texts.createSecret(brand));
+            unitOfWork.inDatabaseOf(brand, () -> serialTextReader.createSecret(brand));
             return unitOfWork.readDatabaseOf(brand, read).orElseThrow();
         });
     }
 
     /** Stores nothing; call it outside transactions. */
-    Adoption draft(AdoptionRights.Right right, SerialForm form, int count) {
-        return new Adoption(
-                refs.unusedRef(),
+    SerialAdoption draft(AdoptionRights.Right right, SerialForm form, int count) {
+        return new SerialAdoption(
+                batchRefGenerator.unusedRef(),
                 unitOfWork.newId(),
                 right.product().id(),
                 right.product().gtin(),
@@ -92,7 +92,7 @@ class AdoptionWriter {
                 !form.random(),
                 right.partner(),
                 count,
-                Adoption.Stage.UPLOADING,
+                SerialAdoption.Stage.UPLOADING,
                 unitOfWork.now());
     }
 
@@ -107,32 +107,34 @@ class AdoptionWriter {
     /** @param job that goes on with it, or "" */
     void reserve(AdoptionRights.Right right, String ref, int count, String job) {
         if (quota.reserveWithoutIssue(right.issuer(), ref, right.product().id(), count, job)
-                instanceof OrderingCodes.NotOrdered not) {
+                instanceof CodeOrderService.NotOrdered not) {
             throw not.code().equals("order.licence") && !right.partner().isEmpty()
-                    ? new NotAdopted(0, "serials.brand-licence")
-                    : new NotAdopted(0, not.code(), not.argument());
+                    ? new AdoptionRefusedException(0, "serials.brand-licence")
+                    : new AdoptionRefusedException(0, not.code(), not.argument());
         }
         serialAdoptionRepository.uploaded(ref, count);
     }
 
-    void index(OrganisationId brand, Adoption adoption, List<IndexEntry> entries) {
+    void index(OrganisationId brand, SerialAdoption adoption, List<IndexEntry> entries) {
         serialIndexRepository.add(adoption, entries).ifPresent(twice -> {
-            int row = texts.ofItem(brand, adoption, twice.item()).row();
+            int row = serialTextReader.ofItem(brand, adoption, twice.item()).row();
             throw twice.earlier()
-                    .map(item -> new NotAdopted(
+                    .map(item -> new AdoptionRefusedException(
                             row,
                             "list.twice",
-                            String.valueOf(texts.ofItem(brand, adoption, item).row())))
-                    .orElseGet(() -> new NotAdopted(row, AdoptingSerials.TAKEN));
+                            String.valueOf(serialTextReader
+                                    .ofItem(brand, adoption, item)
+                                    .row())))
+                    .orElseGet(() -> new AdoptionRefusedException(row, SerialAdoptionService.TAKEN));
         });
     }
 
-    IssuingCodes.Unissued codes(OrganisationId brand, String ref) {
-        return issuing.unissued(brand, ref).orElseThrow();
+    CodeIssueJob.Unissued codes(OrganisationId brand, String ref) {
+        return codeIssueJob.unissued(brand, ref).orElseThrow();
     }
 
     /** The anchor goes first and by itself, because only the issue may have to wait for the brand's own key. Returns the issue's submission. */
-    long send(SignedIn issuer, Adoption adoption, List<Hash> blockRoots, CommitmentTree codes) {
+    long send(SignedIn issuer, SerialAdoption adoption, List<Hash> blockRoots, CommitmentTree codes) {
         CommitmentTree serials = CommitmentTree.of(adoption.count(), blockRoots);
         String brandParty = rightsQueries
                 .findLicence(
@@ -148,18 +150,18 @@ class AdoptionWriter {
                         adoption.anchor(),
                         adoption.productId(),
                         Optional.of(serials.root().hex()))));
-        long issue = issuing.send(issuer, adoption.ref(), codes);
+        long issue = codeIssueJob.send(issuer, adoption.ref(), codes);
         serialAdoptionRepository.sent(adoption.ref(), issue, serials.stored());
         return issue;
     }
 
     void giveUp(CanonicalJson jobParameters) {
-        issuing.givenUp(jobParameters);
+        codeIssueJob.givenUp(jobParameters);
         serialAdoptionRepository.giveUpUnlessSent(jobParameters.text("batch"));
     }
 
     /** The index cannot see that such a mark has an item already, which a second one would hide. */
-    void refuseAdoptedWithoutLot(SerialSecret secret, Adoption adoption, List<SerialRow> serials) {
+    void refuseAdoptedWithoutLot(SerialSecret secret, SerialAdoption adoption, List<SerialRow> serials) {
         Map<PrintedSerial, Integer> rows = new HashMap<>();
         serials.forEach(one ->
                 adoption.serial(one.text()).withoutLot().ifPresent(shorter -> rows.putIfAbsent(shorter, one.row())));
@@ -167,12 +169,12 @@ class AdoptionWriter {
                 .flatMap(taken -> Stream.ofNullable(rows.get(taken)))
                 .min(Integer::compare)
                 .ifPresent(row -> {
-                    throw new NotAdopted(row, AdoptingSerials.TAKEN);
+                    throw new AdoptionRefusedException(row, SerialAdoptionService.TAKEN);
                 });
     }
 
     /** All writes of a list that fits into one transaction; returns the submission of its batch. */
-    long write(SerialSecret secret, Adoption adoption, AdoptionRights.Right right, List<SerialRow> serials) {
+    long write(SerialSecret secret, SerialAdoption adoption, AdoptionRights.Right right, List<SerialRow> serials) {
         OrganisationId brand = right.brand();
 
         refuseAdoptedWithoutLot(secret, adoption, serials);

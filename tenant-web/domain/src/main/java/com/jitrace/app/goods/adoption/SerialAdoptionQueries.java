@@ -2,7 +2,7 @@ package com.jitrace.app.goods.adoption;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -22,7 +22,7 @@ import java.util.List;
 public class SerialAdoptionQueries {
 
     /** @param certified whether the chain has the batch, so that its serials are found */
-    public record ListedAdoption(Adoption adoption, String product, boolean certified) {}
+    public record ListedAdoption(SerialAdoption adoption, String product, boolean certified) {}
 
     private final UnitOfWork unitOfWork;
 

@@ -17,19 +17,19 @@ public record SerialForm(boolean withGtin, boolean random) {
     private static final Pattern PLAIN = Pattern.compile("[0-9A-Za-z]{1,17}");
     private static final Pattern LIKE_A_UNIT = Pattern.compile("(00)?[0-9]{18}|\\p{XDigit}{32}");
 
-    /** Reads a serial of this product, alone or as a whole scan; throws {@link NotAdopted}. */
+    /** Reads a serial of this product, alone or as a whole scan; throws {@link AdoptionRefusedException}. */
     SerialRow read(String gtin, int row, String cell) {
         if (PLAIN.matcher(cell).matches()) {
             return new SerialRow(row, cell);
         } else if (Table.isShortened(cell) || Table.isError(cell)) {
-            throw new NotAdopted(row, "serials.shortened", cell);
+            throw new AdoptionRefusedException(row, "serials.shortened", cell);
         }
         Optional<PrintedSerial> scanned = LabelText.printed(cell);
         if (scanned.filter(one -> one.hasGtin() && !one.gtin().equals(gtin)).isPresent()) {
-            throw new NotAdopted(row, "serials.other-gtin", gtin);
+            throw new AdoptionRefusedException(row, "serials.other-gtin", gtin);
         }
         if (scanned.filter(one -> one.number().isEmpty()).isPresent()) {
-            throw new NotAdopted(row, "serials.mark-without-serial");
+            throw new AdoptionRefusedException(row, "serials.mark-without-serial");
         }
         Optional<PrintedSerial> serial = withGtin
                 ? scanned.filter(PrintedSerial::hasGtin)
@@ -38,8 +38,8 @@ public record SerialForm(boolean withGtin, boolean random) {
                         !one.hasGtin() && !LIKE_A_UNIT.matcher(one.text()).matches());
         return new SerialRow(
                 row,
-                serial.orElseThrow(
-                                () -> new NotAdopted(row, withGtin ? "serials.form-with-gtin" : "serials.form-alone"))
+                serial.orElseThrow(() -> new AdoptionRefusedException(
+                                row, withGtin ? "serials.form-with-gtin" : "serials.form-alone"))
                         .text());
     }
 }

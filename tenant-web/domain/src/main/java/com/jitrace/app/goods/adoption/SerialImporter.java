@@ -4,7 +4,7 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.store.SerialIndexRepository;
-import com.jitrace.app.goods.serial.store.SerialTexts;
+import com.jitrace.app.goods.serial.store.SerialTextReader;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -12,14 +12,14 @@ import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.table.ValueKind;
 import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,7 +41,7 @@ public class SerialImporter implements Importer {
 
     static final String SERIAL = "serial";
     static final FileField SERIAL_FIELD = FileField.of(
-                    SERIAL, Header.SERIAL, Header.CODE, Header.OTHER_CODE, Header.LINK)
+                    SERIAL, ColumnHeader.SERIAL, ColumnHeader.CODE, ColumnHeader.OTHER_CODE, ColumnHeader.LINK)
             .holding(ValueKind.NEW_IDENTIFIER)
             .required();
 
@@ -49,22 +49,22 @@ public class SerialImporter implements Importer {
     private static final String WITH_GTIN = "withGtin";
     private static final String RANDOM = "random";
     private static final int PRODUCTS_MAX = 500;
-    private static final List<FileField> FIELDS = List.of(SERIAL_FIELD, FileField.of(GTIN, Header.GTIN));
+    private static final List<FileField> FIELDS = List.of(SERIAL_FIELD, FileField.of(GTIN, ColumnHeader.GTIN));
 
     private final UnitOfWork unitOfWork;
-    private final AdoptingSerials adopting;
-    private final SerialTexts texts;
+    private final SerialAdoptionService serialAdoptionService;
+    private final SerialTextReader serialTextReader;
     private final SerialIndexRepository serialIndexRepository;
 
     @Inject
     SerialImporter(
             UnitOfWork unitOfWork,
-            AdoptingSerials adopting,
-            SerialTexts texts,
+            SerialAdoptionService serialAdoptionService,
+            SerialTextReader serialTextReader,
             SerialIndexRepository serialIndexRepository) {
         this.unitOfWork = unitOfWork;
-        this.adopting = adopting;
-        this.texts = texts;
+        this.serialAdoptionService = serialAdoptionService;
+        this.serialTextReader = serialTextReader;
         this.serialIndexRepository = serialIndexRepository;
     }
 
@@ -84,8 +84,8 @@ public class SerialImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
-        return TableKind.of(AdoptingSerials.SERIALS_MAX, FIELDS).read(bytes);
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
+        return TableKind.of(SerialAdoptionService.SERIALS_MAX, FIELDS).read(bytes);
     }
 
     @Override
@@ -105,28 +105,28 @@ public class SerialImporter implements Importer {
     }
 
     @Override
-    public Importer.Writer check(FileCheck check) throws UnreadableTable {
+    public Importer.Writer check(FileCheck check) throws UnreadableTableException {
         Map<String, List<FieldRow>> byGtin = check.wholeRows().stream()
                 .collect(Collectors.groupingBy(
                         row -> gtin(row, check.options()), LinkedHashMap::new, Collectors.toList()));
         if (byGtin.size() > PRODUCTS_MAX) {
-            throw new UnreadableTable("serials.too-many-products", PRODUCTS_MAX);
+            throw new UnreadableTableException("serials.too-many-products", PRODUCTS_MAX);
         }
         Map<PrintedSerial, Integer> firstLines = new HashMap<>();
         List<SerialList> lists = new ArrayList<>();
         byGtin.forEach((gtin, rows) -> {
             try {
                 lists.add(readProduct(check, gtin, rows, firstLines));
-            } catch (NotAdopted e) {
+            } catch (AdoptionRefusedException e) {
                 check.fault(e.fault.inLine(rows.getFirst().line()));
             }
         });
         if (lists.stream().map(list -> list.right.brand()).distinct().count() > 1) {
-            throw new UnreadableTable("serials.one-brand");
+            throw new UnreadableTableException("serials.one-brand");
         }
         check.note(Sentence.of(check.options().isSet(RANDOM) ? "serials.as-random" : "serials.as-guessable"));
         // the serials go into the brand's database, which may not be the one that has the file
-        return run -> adopting.adopt(lists);
+        return run -> serialAdoptionService.adopt(lists);
     }
 
     private static String gtin(FieldRow row, ImportOptions options) {
@@ -138,7 +138,7 @@ public class SerialImporter implements Importer {
 
     private SerialList readProduct(
             FileCheck check, String gtin, List<FieldRow> rows, Map<PrintedSerial, Integer> firstLines) {
-        SerialList list = adopting.begin(
+        SerialList list = serialAdoptionService.begin(
                 gtin,
                 new SerialForm(check.options().isSet(WITH_GTIN), check.options().isSet(RANDOM)));
         Map<PrintedSerial, FieldRow> serials = new LinkedHashMap<>();
@@ -149,7 +149,7 @@ public class SerialImporter implements Importer {
                 serials.putIfAbsent(serial, row);
                 Optional.ofNullable(firstLines.putIfAbsent(serial, row.line()))
                         .ifPresent(first -> check.fault(row.fault(SERIAL, "list.twice", first)));
-            } catch (NotAdopted e) {
+            } catch (AdoptionRefusedException e) {
                 check.fault(e.fault);
             }
         }
@@ -160,12 +160,13 @@ public class SerialImporter implements Importer {
         unitOfWork
                 .readDatabaseOf(
                         brand,
-                        () -> texts.secret(brand)
+                        () -> serialTextReader
+                                .secret(brand)
                                 .map(secret -> serialIndexRepository.taken(secret, serials.keySet()))
                                 .orElse(Set.of()))
                 .stream()
                 .flatMap(taken -> Stream.ofNullable(serials.get(taken)))
-                .forEach(row -> check.fault(row.fault(SERIAL, AdoptingSerials.TAKEN)));
+                .forEach(row -> check.fault(row.fault(SERIAL, SerialAdoptionService.TAKEN)));
         rows.stream()
                 .filter(row ->
                         row.text(SERIAL).contains("://") && row.text(SERIAL).contains("#"))

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.adoption;
 
 import com.jitrace.app.goods.code.CommitmentTree;
-import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.SerialRow;
 import com.jitrace.app.goods.serial.store.SerialSecret;
 import com.jitrace.chain.merkle.Hash;
@@ -16,12 +16,12 @@ import java.util.function.IntFunction;
 final class SerialLeaves implements IntFunction<byte[]> {
     private static final byte[] TAG = "jitrace/v1/serial\n".getBytes(StandardCharsets.US_ASCII);
 
-    private final Adoption adoption;
+    private final SerialAdoption adoption;
     private final int block;
     private final List<SerialRow> serials;
     private final byte[] salts;
 
-    SerialLeaves(SerialSecret secret, Adoption adoption, int block, List<SerialRow> serials) {
+    SerialLeaves(SerialSecret secret, SerialAdoption adoption, int block, List<SerialRow> serials) {
         this.adoption = adoption;
         this.block = block;
         this.serials = serials;

@@ -5,12 +5,12 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialRow;
 import com.jitrace.app.goods.serial.SerialSpread;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The serials of one product while they are read. Refusals are thrown as {@link NotAdopted}. */
+/** The serials of one product while they are read. Refusals are thrown as {@link AdoptionRefusedException}. */
 final class SerialList {
     final AdoptionRights.Right right;
     final SerialForm form;
@@ -31,10 +31,10 @@ final class SerialList {
     }
 
     PrintedSerial add(int row, String cell) {
-        SerialRow serial = form.read(right.product().gtin(), row, Spelling.plain(cell));
+        SerialRow serial = form.read(right.product().gtin(), row, SpellingNormaliser.plain(cell));
         if (serial.text().length() >= Code.LENGTH
                 && LabelText.code(serial.text()).filter(isIssued).isPresent()) {
-            throw new NotAdopted(row, "serials.issued-code");
+            throw new AdoptionRefusedException(row, "serials.issued-code");
         }
         rows.add(serial);
         spread.add(serial.text());
@@ -49,7 +49,7 @@ final class SerialList {
     /** Call it with the brand's database open. */
     SerialList requireAllowed() {
         if (count == 0) {
-            throw new NotAdopted(0, "table.empty");
+            throw new AdoptionRefusedException(0, "table.empty");
         }
         rights.requireAllowed(right, form, spread, count);
         return this;

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.arrival;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.StockQueries;
@@ -108,8 +108,9 @@ public record ArrivalQueries(
     }
 
     private static String destination(List<String> areas) {
-        return Stream.of(areas.getFirst(), Areas.country(areas.getFirst()))
-                .filter(outer -> !outer.equals("*") && areas.stream().allMatch(inner -> Areas.contains(outer, inner)))
+        return Stream.of(areas.getFirst(), AreaHierarchy.country(areas.getFirst()))
+                .filter(outer ->
+                        !outer.equals("*") && areas.stream().allMatch(inner -> AreaHierarchy.contains(outer, inner)))
                 .findFirst()
                 .orElse("");
     }

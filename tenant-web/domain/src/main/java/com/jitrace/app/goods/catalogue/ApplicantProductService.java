@@ -40,7 +40,7 @@ public class ApplicantProductService {
     public List<FieldFault> keep(String application, String prefixes, ProductWords words) {
         List<FieldFault> faults = new ArrayList<>(words.form(List.of()).problems(attributes -> List.of()));
         Gtin.read(words.gtin())
-                .flatMap(gtin -> ProductChecks.foreign(gtin, prefixes))
+                .flatMap(gtin -> ProductValidator.foreign(gtin, prefixes))
                 .ifPresent(faults::add);
         if (!faults.isEmpty()) {
             return faults;

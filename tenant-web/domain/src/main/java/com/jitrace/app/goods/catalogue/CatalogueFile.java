@@ -3,15 +3,15 @@ package com.jitrace.app.goods.catalogue;
 import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Spelling;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,11 +27,11 @@ final class CatalogueFile {
     static final int ROWS_MAX = 1_000;
     private static final int COLUMNS_MAX = 200;
     private static final List<FileField> FIELDS = List.of(
-            FileField.of("gtin", Header.GTIN).required(),
-            FileField.of("name", Header.NAME, Header.PRODUCT_NAME, Header.ARTICLE_NAME)
+            FileField.of("gtin", ColumnHeader.GTIN).required(),
+            FileField.of("name", ColumnHeader.NAME, ColumnHeader.PRODUCT_NAME, ColumnHeader.ARTICLE_NAME)
                     .exportedAs("fact.product")
                     .required(),
-            FileField.of("description", Header.DESCRIPTION));
+            FileField.of("description", ColumnHeader.DESCRIPTION));
     private static final Pattern ATTRIBUTE = Pattern.compile("[a-z][a-z0-9-]*\\.[a-z][a-z0-9-]*");
     private static final TableKind KIND = new TableKind(
             BYTES_MAX,
@@ -60,7 +60,7 @@ final class CatalogueFile {
     }
 
     /** @param prefixes the brand's GS1 company prefixes */
-    static Table table(byte[] bytes, String prefixes) throws UnreadableTable {
+    static Table table(byte[] bytes, String prefixes) throws UnreadableTableException {
         return ShopExport.read(bytes, KIND, prefixes);
     }
 
@@ -74,7 +74,7 @@ final class CatalogueFile {
                 .map(header -> header.toLowerCase(Locale.ROOT))
                 .filter(ATTRIBUTE.asMatchPredicate())
                 .forEach(name -> fields.putIfAbsent(
-                        name, FileField.of(name, new Translated(name, name), List.of(name::equalsIgnoreCase))));
+                        name, FileField.of(name, new BilingualText(name, name), List.of(name::equalsIgnoreCase))));
         return List.copyOf(fields.values());
     }
 
@@ -94,7 +94,7 @@ final class CatalogueFile {
         Optional<Product> product = gtin.map(one -> known.get(one.value()));
         String name = row.text("name").isEmpty()
                 ? product.map(Product::name).orElse("")
-                : Spelling.keeping(product.map(Product::name).orElse(""), row.text("name"));
+                : SpellingNormaliser.keeping(product.map(Product::name).orElse(""), row.text("name"));
         if (name.isBlank() || name.length() > ProductData.NAME_CHARACTERS_MAX) {
             check.fault(row.fault("name", "import.name-length", ProductData.NAME_CHARACTERS_MAX));
         }
@@ -132,7 +132,7 @@ final class CatalogueFile {
         } else if (!seen.add(gtin.get())) {
             check.fault(row.fault("gtin", "import.gtin-twice"));
         } else if (!gtin.get().isInternal() || !known.containsKey(gtin.get().value())) {
-            ProductChecks.foreign(gtin.get(), prefixes).ifPresent(fault -> check.fault(fault.inLine(row.line())));
+            ProductValidator.foreign(gtin.get(), prefixes).ifPresent(fault -> check.fault(fault.inLine(row.line())));
         }
         return gtin;
     }

@@ -8,7 +8,7 @@ import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,14 +21,14 @@ public class CatalogueImporter implements Importer {
     public static final String KIND = "catalogue";
 
     private final ProductFields productFields;
-    private final ProductChecks checks;
-    private final DescribingProducts describing;
+    private final ProductValidator productValidator;
+    private final ProductService productService;
 
     @Inject
-    CatalogueImporter(ProductFields productFields, ProductChecks checks, DescribingProducts describing) {
+    CatalogueImporter(ProductFields productFields, ProductValidator productValidator, ProductService productService) {
         this.productFields = productFields;
-        this.checks = checks;
-        this.describing = describing;
+        this.productValidator = productValidator;
+        this.productService = productService;
     }
 
     @Override
@@ -47,8 +47,8 @@ public class CatalogueImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
-        return CatalogueFile.table(bytes, checks.prefixes());
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
+        return CatalogueFile.table(bytes, productValidator.prefixes());
     }
 
     @Override
@@ -64,7 +64,7 @@ public class CatalogueImporter implements Importer {
 
     @Override
     public Writer check(FileCheck check) {
-        List<CatalogueFile.Row> rows = checks.rows(check);
-        return run -> describing.store(rows, run);
+        List<CatalogueFile.Row> rows = productValidator.rows(check);
+        return run -> productService.store(rows, run);
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -26,7 +26,7 @@ public record Gtin(String value) {
 
     /** Reads a GTIN of 8, 12, 13 or 14 digits or a UPC-E, also grouped or as spreadsheets write numbers; empty when the text is none. */
     public static Optional<Gtin> read(String typed) {
-        String bare = Spelling.plain(typed).replaceAll("^'|^\\(01\\)|[.,]0{1,2}$|[\\s-]", "");
+        String bare = SpellingNormaliser.plain(typed).replaceAll("^'|^\\(01\\)|[.,]0{1,2}$|[\\s-]", "");
         String digits = THOUSANDS.matcher(bare).matches() ? bare.replaceAll("[^0-9]", "") : bare;
         if (!DIGITS.matcher(digits).matches()) {
             return Optional.empty();

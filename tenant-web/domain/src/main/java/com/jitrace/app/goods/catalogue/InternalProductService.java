@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -19,16 +19,19 @@ import java.util.stream.Stream;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class InternalProductService {
     private final UnitOfWork unitOfWork;
-    private final DescribingProducts describing;
-    private final Catalogue catalogue;
+    private final ProductService productService;
+    private final ProductCatalogue productCatalogue;
     private final RandomGenerator random;
 
     @Inject
     InternalProductService(
-            UnitOfWork unitOfWork, DescribingProducts describing, Catalogue catalogue, RandomGenerator random) {
+            UnitOfWork unitOfWork,
+            ProductService productService,
+            ProductCatalogue productCatalogue,
+            RandomGenerator random) {
         this.unitOfWork = unitOfWork;
-        this.describing = describing;
-        this.catalogue = catalogue;
+        this.productService = productService;
+        this.productCatalogue = productCatalogue;
         this.random = random;
     }
 
@@ -37,26 +40,26 @@ public class InternalProductService {
      *
      * @param sku the brand's own number for it, such as that of its drawing; or ""
      */
-    public ListOutcome create(String name, String sku) {
+    public SaveResult create(String name, String sku) {
         OrganisationId brand = unitOfWork.user().organisation();
         Gtin gtin = Stream.generate(() -> Gtin.internal(random))
-                .filter(one -> catalogue.withGtin(brand, one.value()).isEmpty())
+                .filter(one -> productCatalogue.withGtin(brand, one.value()).isEmpty())
                 .findFirst()
                 .orElseThrow();
         ProductForm form = new ProductForm(gtin.value(), name, "", Map.of(), List.of(), List.of(), List.of());
         List<FieldFault> faults = Stream.concat(
                         form.problems(attributes -> List.of()).stream(),
-                        catalogue.skuFault(brand, gtin.value(), sku.strip()).stream())
+                        productCatalogue.skuFault(brand, gtin.value(), sku.strip()).stream())
                 .toList();
-        ListOutcome outcome = faults.isEmpty()
-                ? describing.store(
+        SaveResult outcome = faults.isEmpty()
+                ? productService.store(
                         List.of(new CatalogueFile.Row(
                                 0, gtin, form.sheet(Map.of(), Map.of()), sku.strip(), "", List.of())),
                         ImportRun.DIRECT)
-                : new ListOutcome.NotStored(faults);
-        return outcome instanceof ListOutcome.Stored stored
-                ? new ListOutcome.Stored(
-                        List.of(catalogue
+                : new SaveResult.NotStored(faults);
+        return outcome instanceof SaveResult.Stored stored
+                ? new SaveResult.Stored(
+                        List.of(productCatalogue
                                 .withGtin(brand, gtin.value())
                                 .orElseThrow()
                                 .id()),

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.goods.media.Pictures;
+import com.jitrace.app.goods.media.PictureService;
 import com.jitrace.app.outbound.OutboundAnswer;
-import com.jitrace.app.outbound.OutboundFailure;
+import com.jitrace.app.outbound.OutboundException;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundRequest;
 import java.net.URI;
@@ -17,19 +17,22 @@ final class PictureDownloads {
     private static final int SILENCES_MAX = 3;
 
     private final OutboundGuard guard;
-    private final Pictures pictures;
-    private final Map<String, Pictures.Taking> byAddress = new HashMap<>();
+    private final PictureService pictureService;
+    private final Map<String, PictureService.Taking> byAddress = new HashMap<>();
     private final Map<String, Integer> silences = new HashMap<>();
 
-    PictureDownloads(OutboundGuard guard, Pictures pictures) {
+    PictureDownloads(OutboundGuard guard, PictureService pictureService) {
         this.guard = guard;
-        this.pictures = pictures;
+        this.pictureService = pictureService;
     }
 
-    Pictures.Taking take(String address) {
+    PictureService.Taking take(String address) {
         return byAddress.computeIfAbsent(
                 address,
-                first -> read(address).flatMap(this::fetch).map(pictures::take).orElseGet(Pictures.NotTaken::new));
+                first -> read(address)
+                        .flatMap(this::fetch)
+                        .map(pictureService::take)
+                        .orElseGet(PictureService.NotTaken::new));
     }
 
     /** Exports do not escape the names of files. */
@@ -48,11 +51,11 @@ final class PictureDownloads {
         }
         try {
             return Optional.of(guard.send(OutboundRequest.get(address)
-                            .limited(OutboundRequest.USUAL_TIMEOUT, Pictures.UPLOAD_BYTES_MAX)))
+                            .limited(OutboundRequest.USUAL_TIMEOUT, PictureService.UPLOAD_BYTES_MAX)))
                     .filter(OutboundAnswer::isSuccess)
                     .map(OutboundAnswer::body);
-        } catch (OutboundFailure e) {
-            silences.merge(server, e.reason() == OutboundFailure.Reason.TOO_LARGE ? 0 : 1, Integer::sum);
+        } catch (OutboundException e) {
+            silences.merge(server, e.reason() == OutboundException.Reason.TOO_LARGE ? 0 : 1, Integer::sum);
             return Optional.empty();
         }
     }

@@ -32,9 +32,9 @@ public record ProductData(
         List<String> pictures,
         List<String> signs,
         List<Vendor> vendors,
-        List<Link> links,
-        List<Media> media,
-        Map<String, Translation> translations) {
+        List<BrandLink> links,
+        List<ProductMediaLink> media,
+        Map<String, ProductTexts> translations) {
     public static final int NAME_CHARACTERS_MAX = 200;
     public static final int DESCRIPTION_CHARACTERS_MAX = 2_000;
     public static final int PICTURES_MAX = 6;
@@ -126,21 +126,21 @@ public record ProductData(
         links = List.copyOf(links);
         media = List.copyOf(media);
         translations = translations.entrySet().stream()
-                .filter(one -> !one.getValue().equals(Translation.NONE))
+                .filter(one -> !one.getValue().equals(ProductTexts.NONE))
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /** What this reader reads. */
-    public Translation words(Texts reader) {
+    public ProductTexts words(Texts reader) {
         return reader.pick(translations.keySet(), name + description)
                 .map(translations::get)
-                .orElse(Translation.NONE)
-                .or(new Translation(name, description, signs));
+                .orElse(ProductTexts.NONE)
+                .or(new ProductTexts(name, description, signs));
     }
 
     /** What these words leave empty stays as it is in that language. */
-    ProductData withWords(Language language, Translation words) {
-        Map<String, Translation> all = new TreeMap<>(translations);
+    ProductData withWords(Language language, ProductTexts words) {
+        Map<String, ProductTexts> all = new TreeMap<>(translations);
         all.merge(language.tag(), words, (stored, given) -> given.or(stored));
         return new ProductData(name, description, attributes, pictures, signs, vendors, links, media, all);
     }
@@ -153,7 +153,7 @@ public record ProductData(
             List<String> pictures,
             List<String> signs,
             List<Vendor> vendors,
-            List<Link> links) {
+            List<BrandLink> links) {
         this(name, description, attributes, pictures, signs, vendors, links, List.of(), Map.of());
     }
 
@@ -224,8 +224,8 @@ public record ProductData(
                 .with("attributes", values)
                 .with("description", description)
                 .with("name", name);
-        json = with(json, "links", links, Link::json);
-        json = with(json, "media", media, Media::json);
+        json = with(json, "links", links, BrandLink::json);
+        json = with(json, "media", media, ProductMediaLink::json);
         json = with(json, "pictures", pictures, Json.Text::new);
         json = with(json, "signs", signs, Json.Text::new);
         json = with(
@@ -254,10 +254,10 @@ public record ProductData(
                 list(json, "pictures", value -> ((Json.Text) value).value()),
                 list(json, "signs", value -> ((Json.Text) value).value()),
                 list(json, "vendors", value -> Vendor.parse((CanonicalJson) value)),
-                list(json, "links", value -> Link.parse((CanonicalJson) value)),
-                list(json, "media", value -> Media.parse((CanonicalJson) value)),
+                list(json, "links", value -> BrandLink.parse((CanonicalJson) value)),
+                list(json, "media", value -> ProductMediaLink.parse((CanonicalJson) value)),
                 list(json, "translations", CanonicalJson.class::cast).stream()
-                        .collect(Collectors.toMap(one -> one.text("language"), Translation::parse)));
+                        .collect(Collectors.toMap(one -> one.text("language"), ProductTexts::parse)));
     }
 
     private static <T> List<T> list(CanonicalJson json, String field, Function<Json, T> form) {

@@ -30,11 +30,11 @@ class ProductDraftRepository {
                 .execute(session);
     }
 
-    List<ProductDrafts.DraftName> names() {
+    List<ProductDraftService.DraftName> names() {
         return Sql.of("SELECT gtin, name, written_at FROM product_draft ORDER BY written_at DESC")
                 .list(
                         session,
-                        row -> new ProductDrafts.DraftName(
+                        row -> new ProductDraftService.DraftName(
                                 row.getString("gtin"), row.getString("name"), row.getLong("written_at")));
     }
 
@@ -47,17 +47,17 @@ class ProductDraftRepository {
     }
 
     /** The published values stand in for those that the draft lacks. */
-    ProductDrafts.StaffFields staffFields(String gtin, ProductDrafts.StaffFields published) {
+    ProductDraftService.StaffFields staffFields(String gtin, ProductDraftService.StaffFields published) {
         return Sql.of(
                         "SELECT COALESCE(sku, ?) AS sku, COALESCE(unit, ?) AS unit FROM product_draft WHERE gtin = ?",
                         published.sku(),
                         published.unit(),
                         Sql.ascii(gtin))
-                .first(session, ProductDrafts.StaffFields.class)
+                .first(session, ProductDraftService.StaffFields.class)
                 .orElse(published);
     }
 
-    void setStaffFields(String gtin, ProductDrafts.StaffFields fields) {
+    void setStaffFields(String gtin, ProductDraftService.StaffFields fields) {
         Sql.of(
                         "UPDATE product_draft SET sku = ?, unit = ? WHERE gtin = ?",
                         fields.sku(),

@@ -1,13 +1,13 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.extension.BrandPacks;
-import com.jitrace.app.extension.EnabledPacks;
+import com.jitrace.app.extension.EnabledPackCache;
 import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.extension.LabelledValue;
-import com.jitrace.app.extension.PackCalls;
+import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackField;
-import com.jitrace.app.extension.PackLabels;
+import com.jitrace.app.extension.PackLabelStore;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
@@ -27,27 +27,27 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class ProductFields {
     private final UnitOfWork unitOfWork;
-    private final EnabledPacks packs;
-    private final PackCalls calls;
-    private final PackLabels labels;
+    private final EnabledPackCache enabledPackCache;
+    private final PackCaller packCaller;
+    private final PackLabelStore packLabelStore;
     private final ProductRepository productRepository;
 
     @Inject
     ProductFields(
             UnitOfWork unitOfWork,
-            EnabledPacks packs,
-            PackCalls calls,
-            PackLabels labels,
+            EnabledPackCache enabledPackCache,
+            PackCaller packCaller,
+            PackLabelStore packLabelStore,
             ProductRepository productRepository) {
         this.unitOfWork = unitOfWork;
-        this.packs = packs;
-        this.calls = calls;
-        this.labels = labels;
+        this.enabledPackCache = enabledPackCache;
+        this.packCaller = packCaller;
+        this.packLabelStore = packLabelStore;
         this.productRepository = productRepository;
     }
 
     private BrandPacks own() {
-        return packs.of(unitOfWork.user().organisation());
+        return enabledPackCache.of(unitOfWork.user().organisation());
     }
 
     /** For forms: a pack that the brand has not decided about is among them only if one of its products has such values. */
@@ -65,7 +65,7 @@ public class ProductFields {
 
     /** Also the values of packs that are off or gone. */
     public List<LabelledValue> labelled(Map<String, String> values, Language language) {
-        return labels.of(own(), values, language);
+        return packLabelStore.of(own(), values, language);
     }
 
     /** Checks many rows with the fields as they are now. */
@@ -121,7 +121,7 @@ public class ProductFields {
                                             .distinct(),
                             sets.stream()
                                     .filter(set -> set.hasAny(attributes))
-                                    .flatMap(set -> calls.checkProduct(set, attributes).stream()))
+                                    .flatMap(set -> packCaller.checkProduct(set, attributes).stream()))
                     .map(problem -> FieldFault.worded(
                                     problem.attributeId(), problem.code(), texts -> advice(problem, texts))
                             .withValue(attributes.getOrDefault(problem.attributeId(), "")))

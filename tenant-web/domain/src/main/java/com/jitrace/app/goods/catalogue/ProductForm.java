@@ -127,7 +127,7 @@ public record ProductForm(
                         "media",
                         file.title(),
                         "product.file-fault",
-                        com.jitrace.app.goods.catalogue.Media.TITLE_CHARACTERS_MAX)));
+                        com.jitrace.app.goods.catalogue.ProductMediaLink.TITLE_CHARACTERS_MAX)));
         return problems;
     }
 
@@ -148,9 +148,9 @@ public record ProductForm(
         }
     }
 
-    private static List<com.jitrace.app.goods.catalogue.Link> read(Link link) {
+    private static List<com.jitrace.app.goods.catalogue.BrandLink> read(Link link) {
         try {
-            return List.of(new com.jitrace.app.goods.catalogue.Link(
+            return List.of(new com.jitrace.app.goods.catalogue.BrandLink(
                     link.type().strip(),
                     link.language().strip(),
                     link.title().strip(),
@@ -161,9 +161,9 @@ public record ProductForm(
     }
 
     /** Empty when the title, the language or the hash is invalid. */
-    private static List<com.jitrace.app.goods.catalogue.Media> read(Media file, Held held) {
+    private static List<com.jitrace.app.goods.catalogue.ProductMediaLink> read(Media file, Held held) {
         try {
-            return List.of(new com.jitrace.app.goods.catalogue.Media(
+            return List.of(new com.jitrace.app.goods.catalogue.ProductMediaLink(
                     file.sha256(),
                     held.mediaType(),
                     held.bytes(),
@@ -179,7 +179,7 @@ public record ProductForm(
      *
      * @param held type and length of each file by its hash
      */
-    ProductData sheet(Map<String, Held> held, Map<String, Translation> translations) {
+    ProductData sheet(Map<String, Held> held, Map<String, ProductTexts> translations) {
         Map<String, String> given = new LinkedHashMap<>(attributes);
         given.values().removeIf(String::isEmpty);
         return new ProductData(

@@ -2,9 +2,9 @@ package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.outbound.OutboundPolicy;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.text.MeasureWord;
 import com.jitrace.app.text.Sentence;
@@ -22,9 +22,9 @@ final class ShopColumns {
     static final String UNIT = "measure";
     static final String PICTURES = "pictures";
     static final List<FileField> FIELDS = Stream.of(
-                    FileField.of(SKU, Header.SKU, Header.ARTICLE_NUMBER),
-                    FileField.of(UNIT, Header.MEASURE),
-                    FileField.of(PICTURES, Header.PICTURES))
+                    FileField.of(SKU, ColumnHeader.SKU, ColumnHeader.ARTICLE_NUMBER),
+                    FileField.of(UNIT, ColumnHeader.MEASURE),
+                    FileField.of(PICTURES, ColumnHeader.PICTURES))
             .map(field -> field.firstWith(cell -> !cell.isEmpty()).brokenBy(cell -> false))
             .toList();
 

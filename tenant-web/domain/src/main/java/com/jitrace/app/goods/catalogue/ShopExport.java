@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.catalogue;
 
-import com.jitrace.app.table.Header;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -72,11 +72,11 @@ final class ShopExport {
     }
 
     /** Any other table stays as it is. An export may be larger than other catalogues, because it has HTML and a row for each picture. */
-    static Table read(byte[] bytes, TableKind kind, String prefixes) throws UnreadableTable {
+    static Table read(byte[] bytes, TableKind kind, String prefixes) throws UnreadableTableException {
         try {
             Table table = kind.read(bytes);
             return asCatalogue(table, prefixes).orElse(table);
-        } catch (UnreadableTable refusal) {
+        } catch (UnreadableTableException refusal) {
             if (!FAULTS_OF_SIZE.contains(refusal.fault().code())) {
                 throw refusal;
             }
@@ -92,12 +92,12 @@ final class ShopExport {
                     new TableKind(TableKind.BYTES_MAX, ROWS_MAX, kind.columnsMax(), kind.isColumn(), kind.isKey())
                             .read(bytes),
                     prefixes);
-        } catch (UnreadableTable noExportEither) {
+        } catch (UnreadableTableException noExportEither) {
             return Optional.empty();
         }
     }
 
-    private static Optional<Table> asCatalogue(Table table, String prefixes) throws UnreadableTable {
+    private static Optional<Table> asCatalogue(Table table, String prefixes) throws UnreadableTableException {
         ShopExport export = new ShopExport(table, prefixes);
         boolean known = export.handle >= 0 || column(table, Set.of(WOOCOMMERCE_BARCODE)) >= 0;
         if (!known || export.barcode < 0 || export.name < 0) {
@@ -105,14 +105,14 @@ final class ShopExport {
         } else if (table.hasValues(export.barcode)) {
             return Optional.of(export.catalogue());
         } else if (IntStream.range(0, table.header().size())
-                .noneMatch(column -> Header.GTIN.test(table.name(column)) && table.hasValues(column))) {
-            throw new UnreadableTable("table.shop-no-barcodes", table.name(export.barcode));
+                .noneMatch(column -> ColumnHeader.GTIN.test(table.name(column)) && table.hasValues(column))) {
+            throw new UnreadableTableException("table.shop-no-barcodes", table.name(export.barcode));
         }
         return Optional.empty();
     }
 
     static boolean isHeader(String text) {
-        return HANDLES.contains(Spelling.fold(text)) || BARCODES.contains(Spelling.fold(text));
+        return HANDLES.contains(SpellingNormaliser.fold(text)) || BARCODES.contains(SpellingNormaliser.fold(text));
     }
 
     static boolean hasTags(String text) {
@@ -121,7 +121,8 @@ final class ShopExport {
 
     private static int column(Table table, Set<String> names) {
         return IntStream.range(0, table.header().size())
-                .filter(column -> names.contains(Spelling.fold(table.header().get(column))))
+                .filter(column ->
+                        names.contains(SpellingNormaliser.fold(table.header().get(column))))
                 .findFirst()
                 .orElse(-1);
     }

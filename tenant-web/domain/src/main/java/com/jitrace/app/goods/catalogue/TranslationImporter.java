@@ -7,18 +7,18 @@ import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
-import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.PhraseBook;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -40,33 +40,33 @@ public class TranslationImporter implements Importer {
     static final int ROWS_MAX = 5_000;
 
     private static final List<FileField> FIELDS = List.of(
-            FileField.of("language", Header.LANGUAGE).required(),
-            FileField.of("gtin", Header.GTIN),
-            FileField.of("name", Header.NAME, Header.PRODUCT_NAME),
-            FileField.of("description", Header.DESCRIPTION),
-            FileField.of("signs", Header.SIGNS),
-            FileField.of("original", Header.ORIGINAL),
-            FileField.of("translation", Header.TRANSLATION));
+            FileField.of("language", ColumnHeader.LANGUAGE).required(),
+            FileField.of("gtin", ColumnHeader.GTIN),
+            FileField.of("name", ColumnHeader.NAME, ColumnHeader.PRODUCT_NAME),
+            FileField.of("description", ColumnHeader.DESCRIPTION),
+            FileField.of("signs", ColumnHeader.SIGNS),
+            FileField.of("original", ColumnHeader.ORIGINAL),
+            FileField.of("translation", ColumnHeader.TRANSLATION));
 
     /** What the rows make of the stored data. */
     private record Draft(Map<Gtin, ProductData> sheets, List<BrandPhrase> phrases, Map<List<String>, Integer> lines) {}
 
     private final UnitOfWork unitOfWork;
-    private final Versions versions;
-    private final Organisations organisations;
+    private final ProductVersionWriter productVersionWriter;
+    private final OrganisationDirectory organisationDirectory;
     private final ProductRepository productRepository;
     private final BrandPhraseRepository brandPhraseRepository;
 
     @Inject
     TranslationImporter(
             UnitOfWork unitOfWork,
-            Versions versions,
-            Organisations organisations,
+            ProductVersionWriter productVersionWriter,
+            OrganisationDirectory organisationDirectory,
             ProductRepository productRepository,
             BrandPhraseRepository brandPhraseRepository) {
         this.unitOfWork = unitOfWork;
-        this.versions = versions;
-        this.organisations = organisations;
+        this.productVersionWriter = productVersionWriter;
+        this.organisationDirectory = organisationDirectory;
         this.productRepository = productRepository;
         this.brandPhraseRepository = brandPhraseRepository;
     }
@@ -82,7 +82,7 @@ public class TranslationImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
     }
 
@@ -99,25 +99,26 @@ public class TranslationImporter implements Importer {
     @Override
     public Writer check(FileCheck check) {
         unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> draft(check));
-        String party = organisations.brandParty(unitOfWork.user().organisation());
+        String party = organisationDirectory.brandParty(unitOfWork.user().organisation());
         // drafted again in the transaction, so that a product that was changed meanwhile keeps that change
         return run -> unitOfWork.inTransaction(() ->
                 run.whole(() -> store(FileCheck.of(check.file(), check.options()), party)));
     }
 
-    private ListOutcome store(FileCheck check, String party) {
+    private SaveResult store(FileCheck check, String party) {
         Draft draft = draft(check);
         if (!check.isGood()) {
-            return new ListOutcome.NotStored(check.faults());
+            return new SaveResult.NotStored(check.faults());
         }
         brandPhraseRepository.store(draft.phrases());
-        List<Versions.Change> changes = new ArrayList<>();
-        draft.sheets().forEach((gtin, sheet) -> versions.next(gtin, sheet).ifPresent(changes::add));
-        return new ListOutcome.Stored(
+        List<ProductVersionWriter.Change> changes = new ArrayList<>();
+        draft.sheets()
+                .forEach((gtin, sheet) -> productVersionWriter.next(gtin, sheet).ifPresent(changes::add));
+        return new SaveResult.Stored(
                 List.of(),
                 check.count(RowChange.RowEffect.ADD),
                 check.count(RowChange.RowEffect.CHANGE),
-                changes.isEmpty() ? List.of() : List.of(versions.send(unitOfWork.user(), party, changes)));
+                changes.isEmpty() ? List.of() : List.of(productVersionWriter.send(unitOfWork.user(), party, changes)));
     }
 
     private Draft draft(FileCheck check) {
@@ -175,7 +176,7 @@ public class TranslationImporter implements Importer {
             check.fault(row.fault("gtin", "translation.no-product"));
             return;
         }
-        Translation words = new Translation(
+        ProductTexts words = new ProductTexts(
                 row.text("name"),
                 row.text("description"),
                 List.of(row.text("signs").split("\\R|\\|", -1)));
@@ -194,7 +195,7 @@ public class TranslationImporter implements Importer {
     }
 
     private static Map<String, String> cells(ProductData sheet, Language language) {
-        Translation words = sheet.translations().getOrDefault(language.tag(), Translation.NONE);
+        ProductTexts words = sheet.translations().getOrDefault(language.tag(), ProductTexts.NONE);
         return Map.of(
                 "name", words.name(), "description", words.description(), "signs", String.join(" | ", words.signs()));
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.code;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.outbox.OutboxMessage;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -34,12 +34,12 @@ public class CodeBatchRepository {
                 .createQuery(
                         "select b from CodeBatch b where b.licenceId = :licence and b.state in (:live)"
                                 + " and not exists (select c.ref from CertifiedBatch c where c.ref = b.ref)"
-                                + " and not exists (select o.id from OutboxRow o where o.id = b.outboxId"
+                                + " and not exists (select o.id from OutboxMessage o where o.id = b.outboxId"
                                 + " and o.state = :refused)",
                         CodeBatch.class)
                 .setParameter("licence", licence)
                 .setParameterList("live", LIVE)
-                .setParameter("refused", OutboxRow.State.REFUSED)
+                .setParameter("refused", OutboxMessage.State.REFUSED)
                 .list()
                 .stream()
                 .mapToLong(CodeBatch::count)
@@ -51,12 +51,12 @@ public class CodeBatchRepository {
         return session
                 .createQuery(
                         "select b from CodeBatch b where b.ref in (:refs) and b.state in (:live)"
-                                + " and not exists (select o.id from OutboxRow o where o.id = b.outboxId"
+                                + " and not exists (select o.id from OutboxMessage o where o.id = b.outboxId"
                                 + " and o.state = :refused)",
                         CodeBatch.class)
                 .setParameterList("refs", refs)
                 .setParameterList("live", LIVE)
-                .setParameter("refused", OutboxRow.State.REFUSED)
+                .setParameter("refused", OutboxMessage.State.REFUSED)
                 .list()
                 .stream()
                 .mapToLong(CodeBatch::count)

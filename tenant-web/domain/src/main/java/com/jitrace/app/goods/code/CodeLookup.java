@@ -38,7 +38,7 @@ public class CodeLookup {
         }
     }
 
-    private final KnownBatches batches;
+    private final BatchCache batchCache;
     private final BatchOwnerRepository batchOwnerRepository;
 
     private final CommitmentTreeCache trees;
@@ -46,12 +46,12 @@ public class CodeLookup {
 
     @Inject
     CodeLookup(
-            KnownBatches batches,
+            BatchCache batchCache,
             BatchOwnerRepository batchOwnerRepository,
             CommitmentTreeCache trees,
             SerialIndex serials) {
         this.serials = serials;
-        this.batches = batches;
+        this.batchCache = batchCache;
         this.batchOwnerRepository = batchOwnerRepository;
 
         this.trees = trees;
@@ -100,11 +100,11 @@ public class CodeLookup {
         });
         found.putAll(serials.find(self, Set.copyOf(tidied.values())));
         printed.putAll(tidied);
-        Map<String, Optional<KnownBatches.Batch>> byRef = new HashMap<>();
+        Map<String, Optional<BatchCache.Batch>> byRef = new HashMap<>();
         printed.forEach((text, serial) -> Optional.ofNullable(found.get(serial))
                 .filter(item ->
                         !meansOriginal(self, issued.get(codes.get(text)), item) || serials.isComingTo(self, item))
-                .flatMap(item -> RevealingCodes.ofShownSerial(byRef.computeIfAbsent(item.ref(), this::batch), item))
+                .flatMap(item -> CodeRevealService.ofShownSerial(byRef.computeIfAbsent(item.ref(), this::batch), item))
                 .ifPresent(code -> codes.put(text, code)));
         return codes;
     }
@@ -132,12 +132,12 @@ public class CodeLookup {
     public Optional<Code> readRandom(OrganisationId brand, PrintedSerial serial) {
         return serials.findRandom(brand, serial)
                 .or(() -> serial.withoutLot().flatMap(shorter -> serials.findRandom(brand, shorter)))
-                .flatMap(item -> RevealingCodes.ofShownSerial(batch(item.ref()), item));
+                .flatMap(item -> CodeRevealService.ofShownSerial(batch(item.ref()), item));
     }
 
     /** The item's adopted serial, if it has one; in a session on its brand's database. */
     public Optional<PrintedSerial> serial(IssuedItem item) {
-        return batches.of(item.brand(), item.ref()).flatMap(batch -> batch.serial(item.index()));
+        return batchCache.of(item.brand(), item.ref()).flatMap(batch -> batch.serial(item.index()));
     }
 
     /** What is printed on the item of this code: its adopted serial, else the code. Call it outside transactions. */
@@ -150,7 +150,7 @@ public class CodeLookup {
 
     /** Whether the batch's items have serials that can be guessed, so that a scan shows no possession. Call it outside transactions. */
     public boolean isGuessable(String ref) {
-        return batch(ref).filter(KnownBatches.Batch::isGuessable).isPresent();
+        return batch(ref).filter(BatchCache.Batch::isGuessable).isPresent();
     }
 
     /** Whether the item's code was ordered after this time, in milliseconds since 1970. Call it outside transactions. */
@@ -165,13 +165,15 @@ public class CodeLookup {
 
     /** The item of a code, if this brand issued it; in a transaction on the brand's database. */
     public Optional<IssuedItem> locate(OrganisationId brand, Code code) {
-        return batches.of(brand, code.ref())
+        return batchCache
+                .of(brand, code.ref())
                 .map(batch -> locate(batch, List.of(code)).get(code));
     }
 
     /** Finds the items of one batch later, without the database. It holds the batch's key in memory for as long as it is kept. */
     public Optional<Function<Code, Optional<IssuedItem>>> locator(OrganisationId brand, String ref) {
-        return batches.of(brand, ref)
+        return batchCache
+                .of(brand, ref)
                 .map(batch ->
                         code -> Optional.ofNullable(locate(batch, List.of(code)).get(code)));
     }
@@ -184,7 +186,7 @@ public class CodeLookup {
         return found;
     }
 
-    private static Map<Code, IssuedItem> locate(KnownBatches.Batch batch, List<Code> codes) {
+    private static Map<Code, IssuedItem> locate(BatchCache.Batch batch, List<Code> codes) {
         return batch.withCodes(derived -> {
             Map<Code, IssuedItem> found = new LinkedHashMap<>();
             codes.forEach(code -> derived.index(code)
@@ -193,8 +195,8 @@ public class CodeLookup {
         });
     }
 
-    private Optional<KnownBatches.Batch> batch(String ref) {
-        return batchOwnerRepository.owner(ref).flatMap(brand -> batches.read(brand, ref));
+    private Optional<BatchCache.Batch> batch(String ref) {
+        return batchOwnerRepository.owner(ref).flatMap(brand -> batchCache.read(brand, ref));
     }
 
     /** Issued codes that differ from a mistyped one in one symbol or by two neighbours that changed places, or by the keyboard, as suggestions. */
@@ -211,12 +213,12 @@ public class CodeLookup {
 
     /** Empty when the chain has no such batch of a brand on this platform. */
     public Optional<IssuedBatch> findBatch(String ref) {
-        return batch(ref).map(KnownBatches.Batch::facts);
+        return batch(ref).map(BatchCache.Batch::facts);
     }
 
     /** Gives the index of each code of one of the brand's batches; call it in a transaction on the brand's database. */
     public Function<Code, OptionalInt> indexes(OrganisationId brand, String ref) {
-        KnownBatches.Batch batch = batches.of(brand, ref).orElseThrow();
+        BatchCache.Batch batch = batchCache.of(brand, ref).orElseThrow();
         return code -> batch.withCodes(codes -> codes.index(code));
     }
 
@@ -232,7 +234,8 @@ public class CodeLookup {
 
     /** Whether the typed text is the item's hidden code; in a transaction on its brand's database. */
     public boolean isHiddenCode(IssuedItem item, String typed) {
-        String hidden = batches.of(item.brand(), item.ref()).orElseThrow().withCodes(codes -> codes.inner(item.code()));
+        String hidden =
+                batchCache.of(item.brand(), item.ref()).orElseThrow().withCodes(codes -> codes.inner(item.code()));
         return MessageDigest.isEqual(
                 hidden.getBytes(StandardCharsets.UTF_8),
                 CrockfordBase32.tidy(typed).getBytes(StandardCharsets.UTF_8));
@@ -241,7 +244,8 @@ public class CodeLookup {
     /** Opens the commitment of an item; in a transaction on its brand's database. */
     public CodeOpening open(IssuedItem item) {
         CommitmentTree tree = trees.of(item);
-        return batches.of(item.brand(), item.ref())
+        return batchCache
+                .of(item.brand(), item.ref())
                 .orElseThrow()
                 .withCodes(derived ->
                         new CodeOpening(derived.salt(item.index()), tree.path(item.index(), derived::commitment)));

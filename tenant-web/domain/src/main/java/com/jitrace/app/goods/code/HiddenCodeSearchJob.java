@@ -24,13 +24,13 @@ public class HiddenCodeSearchJob implements JobHandler {
 
     private final Databases databases;
     private final CodeBatchRepository batches;
-    private final RevealingCodes revealing;
+    private final CodeRevealService codeRevealService;
 
     @Inject
-    HiddenCodeSearchJob(Databases databases, CodeBatchRepository batches, RevealingCodes revealing) {
+    HiddenCodeSearchJob(Databases databases, CodeBatchRepository batches, CodeRevealService codeRevealService) {
         this.databases = databases;
         this.batches = batches;
-        this.revealing = revealing;
+        this.codeRevealService = codeRevealService;
     }
 
     /** Stands for a hidden code in the job's row, which is in each backup. */
@@ -51,8 +51,8 @@ public class HiddenCodeSearchJob implements JobHandler {
                 all.stream().mapToLong(CodeBatchRepository.BatchSize::count).sum();
         long done = 0;
         for (CodeBatchRepository.BatchSize batch : all) {
-            Optional<RevealingCodes.RevealedCodes> codes =
-                    revealing.open(run.organisation(), RevealingCodes.CodePurpose.HIDDEN_CODE_SEARCH, batch.ref(), 0);
+            Optional<CodeRevealService.RevealedCodes> codes = codeRevealService.open(
+                    run.organisation(), CodeRevealService.CodePurpose.HIDDEN_CODE_SEARCH, batch.ref(), 0);
             for (int first = 0; codes.isPresent() && first < batch.count(); first += ITEMS_PER_STEP) {
                 run.progress(done + first, total);
                 OptionalInt found =

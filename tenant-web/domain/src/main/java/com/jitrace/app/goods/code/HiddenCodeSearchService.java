@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobRequest;
-import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,12 +18,12 @@ public class HiddenCodeSearchService {
     /** Enough to tell searches apart in the list of jobs, and too few to help a guess. */
     private static final int SHOWN_SYMBOLS = 2;
 
-    private final Jobs jobs;
+    private final JobService jobService;
 
     @Inject
-    HiddenCodeSearchService(Jobs jobs) {
+    HiddenCodeSearchService(JobService jobService) {
 
-        this.jobs = jobs;
+        this.jobService = jobService;
     }
 
     /** Starts a {@link HiddenCodeSearchJob}; empty for a text that cannot be a hidden code. */
@@ -32,7 +32,7 @@ public class HiddenCodeSearchService {
             return Optional.empty();
         }
         String hiddenCode = CrockfordBase32.tidy(typed);
-        return Optional.of(jobs.startInOwnTransaction(new JobRequest(
+        return Optional.of(jobService.startInOwnTransaction(new JobRequest(
                 HiddenCodeSearchJob.KIND,
                 "…" + hiddenCode.substring(hiddenCode.length() - SHOWN_SYMBOLS),
                 CanonicalJson.EMPTY.with(HiddenCodeSearchJob.DIGEST, HiddenCodeSearchJob.digest(hiddenCode)),

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.code;
 import com.google.zxing.qrcode.encoder.ByteMatrix;
 import com.jitrace.app.label.Barcode;
 import com.jitrace.app.label.PdfLabels;
-import com.jitrace.app.pdf.Captions;
+import com.jitrace.app.pdf.PdfCaptions;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +46,7 @@ final class LabelSheets implements Closeable {
 
     private final PDType0Font font;
     private final List<String> smallTexts;
-    private @Nullable Captions captions;
+    private @Nullable PdfCaptions captions;
 
     /** @param smallTexts printed on each label */
     LabelSheets(List<String> smallTexts) throws IOException {
@@ -106,9 +106,9 @@ final class LabelSheets implements Closeable {
     }
 
     /** Made on demand, because their fonts are large and most labels of items need none. */
-    private Captions captions() throws IOException {
+    private PdfCaptions captions() throws IOException {
         if (captions == null) {
-            captions = new Captions(document);
+            captions = new PdfCaptions(document);
         }
         return captions;
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.code;
 
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.serial.PrintedSerial;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.HashMap;
@@ -108,7 +108,8 @@ public record LabelText(
                 && CODE_FORM.matcher(seen).matches()) {
             return ofElements(Map.of(LabelElements.SERIAL, seen));
         }
-        String text = WRAPPING.matcher(SEPARATOR.matcher(Spelling.plain(seen)).replaceAll("|"))
+        String text = WRAPPING.matcher(
+                        SEPARATOR.matcher(SpellingNormaliser.plain(seen)).replaceAll("|"))
                 .replaceAll("");
         return ofLink(text).orElseGet(() -> ofString(CAPTION.matcher(text).replaceFirst("")));
     }
@@ -190,7 +191,7 @@ public record LabelText(
             return Optional.empty();
         }
         String text = SCANNER_FRAME
-                .matcher(SEPARATOR.matcher(Spelling.plain(seen)).replaceAll("|"))
+                .matcher(SEPARATOR.matcher(SpellingNormaliser.plain(seen)).replaceAll("|"))
                 .replaceAll("");
         Matcher link = WEB_LINK.matcher(text);
         Matcher urn = SGTIN_URN.matcher(text);
@@ -218,7 +219,8 @@ public record LabelText(
         if (seen.length() > CHARACTERS_MAX) {
             return Optional.empty();
         }
-        String bare = WRAPPING.matcher(Spelling.plain(seen).replace('`', '\'')).replaceAll("");
+        String bare = WRAPPING.matcher(SpellingNormaliser.plain(seen).replace('`', '\''))
+                .replaceAll("");
         String tidy = CAPTION.matcher(bare).replaceFirst("").replace(" ", "");
         return tidy.equals(seen) ? Optional.empty() : printed(tidy);
     }

@@ -20,9 +20,9 @@ import java.util.function.Function;
 @ApplicationScoped
 public class QuotaReservation {
 
-    private final Quota quota;
+    private final CodeQuotaCalculator codeQuotaCalculator;
     private final ReadModelQueries readModelQueries;
-    private final StartingIssues issues;
+    private final CodeIssueStarter codeIssueStarter;
     private final ProductRepository productRepository;
     private final CodeBatchRepository codeBatchRepository;
     private final CodeQuotaRepository codeQuotaRepository;
@@ -30,17 +30,17 @@ public class QuotaReservation {
 
     @Inject
     QuotaReservation(
-            Quota quota,
+            CodeQuotaCalculator codeQuotaCalculator,
             ReadModelQueries readModelQueries,
-            StartingIssues issues,
+            CodeIssueStarter codeIssueStarter,
             ProductRepository productRepository,
             CodeBatchRepository codeBatchRepository,
             CodeQuotaRepository codeQuotaRepository,
             SuspensionQueries suspensionQueries) {
 
-        this.quota = quota;
+        this.codeQuotaCalculator = codeQuotaCalculator;
         this.readModelQueries = readModelQueries;
-        this.issues = issues;
+        this.codeIssueStarter = codeIssueStarter;
         this.productRepository = productRepository;
         this.codeBatchRepository = codeBatchRepository;
         this.codeQuotaRepository = codeQuotaRepository;
@@ -65,35 +65,37 @@ public class QuotaReservation {
      *
      * @param who user of the brand in whose name the codes are issued
      */
-    public OrderingCodes.Order reserve(SignedIn who, String ref, String productId, int count) {
-        return reserve(ref, productId, count, batch -> issues.start(who, batch));
+    public CodeOrderService.Order reserve(SignedIn who, String ref, String productId, int count) {
+        return reserve(ref, productId, count, batch -> codeIssueStarter.start(who, batch));
     }
 
-    /** The same for a caller that sends the issue itself, by {@link IssuingCodes}; its job may be "". */
-    public OrderingCodes.Order reserveWithoutIssue(SignedIn who, String ref, String productId, int count, String job) {
-        return reserve(ref, productId, count, batch -> issues.keep(who, batch, job));
+    /** The same for a caller that sends the issue itself, by {@link CodeIssueJob}; its job may be "". */
+    public CodeOrderService.Order reserveWithoutIssue(
+            SignedIn who, String ref, String productId, int count, String job) {
+        return reserve(ref, productId, count, batch -> codeIssueStarter.keep(who, batch, job));
     }
 
-    private OrderingCodes.Order reserve(
-            String ref, String productId, int count, Function<CodeBatch, OrderingCodes.Ordered> store) {
+    private CodeOrderService.Order reserve(
+            String ref, String productId, int count, Function<CodeBatch, CodeOrderService.Ordered> store) {
         if (suspensionQueries.isInForce()) {
-            return new OrderingCodes.NotOrdered(Suspension.REFUSAL, "");
+            return new CodeOrderService.NotOrdered(Suspension.REFUSAL, "");
         }
         Optional<Product> product = productRepository.find(productId);
         if (product.isEmpty()) {
-            return new OrderingCodes.NotOrdered("order.unknown-product", "");
+            return new CodeOrderService.NotOrdered("order.unknown-product", "");
         }
         if (product.get().isWithdrawn()) {
-            return new OrderingCodes.NotOrdered(
+            return new CodeOrderService.NotOrdered(
                     "product.is-withdrawn", product.get().name());
         }
         if (readModelQueries.product(productId).isEmpty()) {
-            return new OrderingCodes.NotOrdered(
+            return new CodeOrderService.NotOrdered(
                     "order.product-waiting", product.get().name());
         }
-        Optional<CertifiedLicence> licence = quota.licenceFor(count);
+        Optional<CertifiedLicence> licence = codeQuotaCalculator.licenceFor(count);
         if (licence.isEmpty()) {
-            return new OrderingCodes.NotOrdered("order.licence", String.format("%,d", quota.leftInOne()));
+            return new CodeOrderService.NotOrdered(
+                    "order.licence", String.format("%,d", codeQuotaCalculator.leftInOne()));
         }
         CodeBatch batch = new CodeBatch(
                 ref,

@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.PackDescription;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
-import com.jitrace.app.sync.document.Opening;
-import com.jitrace.app.sync.document.OpeningRepository;
+import com.jitrace.app.sync.document.CommitmentOpening;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.spi.BusinessStep;
@@ -21,16 +21,16 @@ final class PastSteps {
     private static final int OPENINGS_PER_QUERY_MAX = 1_000;
 
     private final ContextQuery query;
-    private final Map<String, Opening> openings = new HashMap<>();
+    private final Map<String, CommitmentOpening> openings = new HashMap<>();
     private final Map<String, String> names = new HashMap<>();
     private final Map<List<Object>, ProcessStep> made = new HashMap<>();
 
     PastSteps(
             PartnershipRepository partnershipRepository,
-            OpeningRepository openingRepository,
+            CommitmentOpeningRepository commitmentOpeningRepository,
             ContextQuery query,
             List<ItemEvent> events,
-            Partners partners) {
+            PartnerLookup partnerLookup) {
         this.query = query;
         List<String> commitments = events.stream()
                 .flatMap(event -> Stream.of(event.opening(), event.doc()))
@@ -38,7 +38,7 @@ final class PastSteps {
                 .distinct()
                 .toList();
         for (int from = 0; from < commitments.size(); from += OPENINGS_PER_QUERY_MAX) {
-            openingRepository
+            commitmentOpeningRepository
                     .findAll(commitments.subList(from, Math.min(commitments.size(), from + OPENINGS_PER_QUERY_MAX)))
                     .forEach(opening -> openings.put(opening.commitment(), opening));
         }

@@ -1,13 +1,13 @@
 package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.sync.document.Opening;
-import com.jitrace.app.sync.document.OpeningRepository;
+import com.jitrace.app.sync.document.CommitmentOpening;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.SealedStep;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.JourneyGrouper;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.SharedJourneys;
 import com.jitrace.spi.packfile.StepDefinition;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -24,22 +24,25 @@ public final class RecordedStepQueries {
     /** @param values empty for a step without own values */
     public record RecordedStep(ItemEvent event, Optional<SealedStep> values) {}
 
-    private final SharedJourneys.SharedJourney journey;
-    private final Map<String, Opening> openings;
+    private final JourneyGrouper.SharedJourney journey;
+    private final Map<String, CommitmentOpening> openings;
 
     public RecordedStepQueries(
-            OpeningRepository openingRepository, SharedJourneys sharedJourneys, String ref, int index) {
-        this.journey = sharedJourneys
+            CommitmentOpeningRepository commitmentOpeningRepository,
+            JourneyGrouper journeyGrouper,
+            String ref,
+            int index) {
+        this.journey = journeyGrouper
                 .of(ref, List.of(new Run.Span(index, index)), Set.of())
                 .getFirst();
         this.openings =
-                openingRepository
+                commitmentOpeningRepository
                         .findAll(journey.events().stream()
                                 .map(ItemEvent::doc)
                                 .filter(doc -> !doc.isEmpty())
                                 .toList())
                         .stream()
-                        .collect(Collectors.toMap(Opening::commitment, opening -> opening));
+                        .collect(Collectors.toMap(CommitmentOpening::commitment, opening -> opening));
     }
 
     /** The id of the item's lot, or "". */
@@ -50,7 +53,7 @@ public final class RecordedStepQueries {
     /** What rules call {@code last}: the newest step of this kind, unless one that ends it has followed. */
     public Optional<RecordedStep> last(StepDefinition step) {
         for (ItemEvent event : journey.events().reversed()) {
-            Optional<Opening> opening = Optional.ofNullable(openings.get(event.doc()));
+            Optional<CommitmentOpening> opening = Optional.ofNullable(openings.get(event.doc()));
             String name = opening.flatMap(StepDocument::of)
                     .map(StepDocument::step)
                     .filter(id -> id.startsWith(OWN))
@@ -68,17 +71,17 @@ public final class RecordedStepQueries {
     /** Holds what each {@link RecordedStepQueries} needs, so that its callers do not. */
     @Dependent
     public static class Factory {
-        private final OpeningRepository openingRepository;
-        private final SharedJourneys sharedJourneys;
+        private final CommitmentOpeningRepository commitmentOpeningRepository;
+        private final JourneyGrouper journeyGrouper;
 
         @Inject
-        Factory(OpeningRepository openingRepository, SharedJourneys sharedJourneys) {
-            this.openingRepository = openingRepository;
-            this.sharedJourneys = sharedJourneys;
+        Factory(CommitmentOpeningRepository commitmentOpeningRepository, JourneyGrouper journeyGrouper) {
+            this.commitmentOpeningRepository = commitmentOpeningRepository;
+            this.journeyGrouper = journeyGrouper;
         }
 
         public RecordedStepQueries create(String ref, int index) {
-            return new RecordedStepQueries(openingRepository, sharedJourneys, ref, index);
+            return new RecordedStepQueries(commitmentOpeningRepository, journeyGrouper, ref, index);
         }
     }
 }

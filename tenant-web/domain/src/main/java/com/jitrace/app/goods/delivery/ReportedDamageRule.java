@@ -19,18 +19,18 @@ class ReportedDamageRule implements MovementRule {
 
     private final Databases databases;
     private final QueryCache cache;
-    private final DamagedPieces damagedPieces;
+    private final DamagedPieceFinder damagedPieceFinder;
     private final DeliveryReportRepository deliveryReportRepository;
 
     @Inject
     ReportedDamageRule(
             Databases databases,
             QueryCache cache,
-            DamagedPieces damagedPieces,
+            DamagedPieceFinder damagedPieceFinder,
             DeliveryReportRepository deliveryReportRepository) {
         this.cache = cache;
         this.databases = databases;
-        this.damagedPieces = damagedPieces;
+        this.damagedPieceFinder = damagedPieceFinder;
         this.deliveryReportRepository = deliveryReportRepository;
     }
 
@@ -44,7 +44,7 @@ class ReportedDamageRule implements MovementRule {
         return BlockedGoods.refusals(databases.readOnly(
                 self,
                 () -> cache.get(ANY_DAMAGE, List.of(), () -> deliveryReportRepository.hasOpenReport())
-                        ? damagedPieces.among(movement.shares())
+                        ? damagedPieceFinder.among(movement.shares())
                         : List.of()));
     }
 }

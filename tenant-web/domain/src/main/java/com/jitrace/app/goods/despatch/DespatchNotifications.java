@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.despatch;
 
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
@@ -11,12 +11,12 @@ import jakarta.enterprise.inject.Produces;
 @ApplicationScoped
 class DespatchNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying) {
-        return new Notifier("despatch-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("despatch-notifications", notificationCreator)
                 .on(
                         DespatchCompared.DIFFERS,
                         DespatchCompared.class,
-                        (organisation, compared) -> new Addressees.WithRoles(DespatchQueries.TRADERS)
+                        (organisation, compared) -> new NotificationRecipients.WithRoles(DespatchQueries.TRADERS)
                                 .get(
                                         "despatch.differs",
                                         compared.number(),

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.despatch;
 
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.partner.ListedPartnerJoined;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -12,15 +12,16 @@ import java.util.Set;
 
 /** Has a brand's despatches to a formerly listed partner compared again, which copies them to its new organisation. */
 @ApplicationScoped
-class JoinedPartnerDespatchListener implements Subscriber {
+class JoinedPartnerDespatchListener implements DomainEventListener {
     private final Databases databases;
-    private final Events events;
+    private final EventPublisher eventPublisher;
     private final DespatchRepository despatchRepository;
 
     @Inject
-    JoinedPartnerDespatchListener(Databases databases, Events events, DespatchRepository despatchRepository) {
+    JoinedPartnerDespatchListener(
+            Databases databases, EventPublisher eventPublisher, DespatchRepository despatchRepository) {
         this.databases = databases;
-        this.events = events;
+        this.eventPublisher = eventPublisher;
         this.despatchRepository = despatchRepository;
     }
 
@@ -38,7 +39,9 @@ class JoinedPartnerDespatchListener implements Subscriber {
     public Result handle(OrganisationId brand, StoredEvent event) {
         String party = event.as(ListedPartnerJoined.class).party();
         return databases.inTransaction(brand, () -> {
-            despatchRepository.idsSentTo(party).forEach(id -> events.publish(new DespatchChanged(id, "joined")));
+            despatchRepository
+                    .idsSentTo(party)
+                    .forEach(id -> eventPublisher.publish(new DespatchChanged(id, "joined")));
             return Result.DONE;
         });
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.importing.StagedFile;
 import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.table.FieldFault;
@@ -28,7 +28,7 @@ final class BadRowsFile {
     private BadRowsFile() {}
 
     /** Closing the stream deletes the file. */
-    static InputStream of(ImportOutcome.Preview preview) {
+    static InputStream of(ImportResult.Preview preview) {
         try {
             Path file = Files.createTempFile("jitrace-bad-rows", ".csv");
             try {
@@ -46,7 +46,7 @@ final class BadRowsFile {
         }
     }
 
-    private static void write(ImportOutcome.Preview preview, Writer out) throws IOException {
+    private static void write(ImportResult.Preview preview, Writer out) throws IOException {
         Table table = preview.check().file().table();
         out.write(line(table, table.header(), "row", "problem", "suggestion"));
         Map<Integer, List<FieldFault>> byLine =

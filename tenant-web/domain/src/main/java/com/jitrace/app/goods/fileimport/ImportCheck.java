@@ -14,9 +14,9 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.RowStatus;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.text.Sentence;
@@ -70,7 +70,7 @@ final class ImportCheck {
     private final String header;
     private final CodeTable codes;
     private final PartnerTable partners;
-    private final PlaceAndTime placeAndTime;
+    private final PlaceAndTimeReader placeAndTime;
     private final ReleaseColumns releases;
     private final TillColumns till;
     private final Optional<Integer> dealerColumn;
@@ -86,12 +86,12 @@ final class ImportCheck {
         this.header = String.join(",", check.file().table().header());
         this.codes = codes;
         this.partners = partners;
-        this.placeAndTime = new PlaceAndTime(check, now);
+        this.placeAndTime = new PlaceAndTimeReader(check, now);
         this.releases = new ReleaseColumns(check);
         this.till = TillColumns.of(check.file(), act);
         this.dealerColumn = check.file()
-                .undecided(Header.DEALER_NAME.or(Header.DISTRIBUTOR))
-                .filter(column -> Header.CUSTOMER.test(check.file().header(MovementColumns.TO)))
+                .undecided(ColumnHeader.DEALER_NAME.or(ColumnHeader.DISTRIBUTOR))
+                .filter(column -> ColumnHeader.CUSTOMER.test(check.file().header(MovementColumns.TO)))
                 .findFirst();
     }
 
@@ -137,7 +137,7 @@ final class ImportCheck {
 
     /** Products can have the same serial, and the row's GTIN then says which is meant. */
     private static Optional<String> withGtin(FieldRow row) {
-        return Gtin.read(row.text(StatedGoods.GTIN.id()))
+        return Gtin.read(row.text(StatedGoodsValidator.GTIN.id()))
                 .map(gtin -> "(01)" + gtin + "(21)" + row.text(MovementColumns.CODE));
     }
 
@@ -207,7 +207,7 @@ final class ImportCheck {
         }
         Optional<IssuedItem> item = code.map(located::get);
         item.filter(any -> byGtin.isEmpty())
-                .flatMap(one -> StatedGoods.otherGtin(row, one))
+                .flatMap(one -> StatedGoodsValidator.otherGtin(row, one))
                 .ifPresent(check::fault);
         return item.map(Selection.Found::of);
     }

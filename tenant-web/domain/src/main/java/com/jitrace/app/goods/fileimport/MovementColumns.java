@@ -5,13 +5,13 @@ import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.lot.DayColumns;
 import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.goods.selection.SelectedItems;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,32 +45,33 @@ final class MovementColumns {
     private static final List<FileField> OF_EACH_ACT = List.of(
             field(
                             CODE,
-                            Header.CODE,
-                            Header.SERIAL,
-                            Header.LINK,
-                            Header.ITEM,
-                            Header.CHILD,
-                            Header.SSCC,
-                            Header.OTHER_CODE)
+                            ColumnHeader.CODE,
+                            ColumnHeader.SERIAL,
+                            ColumnHeader.LINK,
+                            ColumnHeader.ITEM,
+                            ColumnHeader.CHILD,
+                            ColumnHeader.SSCC,
+                            ColumnHeader.OTHER_CODE)
                     .firstWith(MovementColumns::namesGoods),
-            field(REGION, Header.REGION),
-            field(CITY, Header.CITY).brokenBy(Table::isError),
-            field(COUNTRY, Header.COUNTRY),
-            field(AT, Header.TIME, Header.TIME_OF_SALE).firstWith(cell -> !cell.isEmpty() && !isTimeOfDay(cell)),
-            field(STATUS, Header.STATUS),
-            field(CANCELLED, Header.REJECTED));
+            field(REGION, ColumnHeader.REGION),
+            field(CITY, ColumnHeader.CITY).brokenBy(Table::isError),
+            field(COUNTRY, ColumnHeader.COUNTRY),
+            field(AT, ColumnHeader.TIME, ColumnHeader.TIME_OF_SALE)
+                    .firstWith(cell -> !cell.isEmpty() && !isTimeOfDay(cell)),
+            field(STATUS, ColumnHeader.STATUS),
+            field(CANCELLED, ColumnHeader.REJECTED));
     private static final FileField ADDRESSEE = field(
                     TO,
-                    Header.ADDRESSEE,
-                    Header.PARTNER,
-                    Header.SHIP_TO,
-                    Header.CUSTOMER,
-                    Header.DEALER_NAME,
-                    Header.DISTRIBUTOR)
+                    ColumnHeader.ADDRESSEE,
+                    ColumnHeader.PARTNER,
+                    ColumnHeader.SHIP_TO,
+                    ColumnHeader.CUSTOMER,
+                    ColumnHeader.DEALER_NAME,
+                    ColumnHeader.DISTRIBUTOR)
             // that word alone also counts rows
-            .orCalled(Header.PARTNER_NUMBER.and(FileField.spelled("编号").negate()));
-    private static final FileField TARGET = field(INTO, Header.PARENT, Header.CASE, Header.PALLET);
-    private static final FileField LOT = field(ReleaseColumns.LOT, Header.LOT);
+            .orCalled(ColumnHeader.PARTNER_NUMBER.and(FileField.spelled("编号").negate()));
+    private static final FileField TARGET = field(INTO, ColumnHeader.PARENT, ColumnHeader.CASE, ColumnHeader.PALLET);
+    private static final FileField LOT = field(ReleaseColumns.LOT, ColumnHeader.LOT);
 
     /** Order and despatch numbers do not mark the header, because they may appear in a title above it. */
     static final TableKind KIND = new TableKind(
@@ -84,10 +85,10 @@ final class MovementColumns {
     private MovementColumns() {}
 
     /** The error of a formula is a fault of its row only, so that the row can be left out. */
-    static FileField field(String id, Header... headers) {
+    static FileField field(String id, ColumnHeader... headers) {
         return FileField.of(
                         id,
-                        Translated.of("table.field." + id),
+                        BilingualText.of("table.field." + id),
                         Stream.concat(Stream.of(FileField.spelled(id)), Stream.of(headers))
                                 .toList())
                 .exportedAs("table.field." + id)
@@ -99,36 +100,38 @@ final class MovementColumns {
         List<FileField> fields = new ArrayList<>(OF_EACH_ACT);
         if (act != TableAct.PACK && listsUnits(table)) {
             // a warehouse's list has only the numbers of cases or pallets
-            FileField ofUnits = field(CODE, Header.CASE, Header.PALLET);
+            FileField ofUnits = field(CODE, ColumnHeader.CASE, ColumnHeader.PALLET);
             fields.set(0, ofUnits.orCalled(header -> isBarcodeOfItems(table, header)));
         }
         if (isDeliveryListOfErp(act, table)) {
             fields.replaceAll(field -> field.id().equals(AT)
-                    ? field.orCalled(Header.TIME_OF_SHIPMENT).orCalled(Header.DOCUMENT_DATE)
+                    ? field.orCalled(ColumnHeader.TIME_OF_SHIPMENT).orCalled(ColumnHeader.DOCUMENT_DATE)
                     : field);
         }
         if (IntStream.range(0, table.header().size())
-                .anyMatch(column -> Header.TIME.or(Header.TIME_OF_SALE).test(table.name(column))
-                        && table.cells(column).anyMatch(MovementColumns::isTimeOfDay))) {
-            fields.add(field(TIME_OF_DAY, Header.TIME, Header.TIME_OF_SALE).firstWith(MovementColumns::isTimeOfDay));
+                .anyMatch(column ->
+                        ColumnHeader.TIME.or(ColumnHeader.TIME_OF_SALE).test(table.name(column))
+                                && table.cells(column).anyMatch(MovementColumns::isTimeOfDay))) {
+            fields.add(field(TIME_OF_DAY, ColumnHeader.TIME, ColumnHeader.TIME_OF_SALE)
+                    .firstWith(MovementColumns::isTimeOfDay));
         }
         fields.addAll(
                 switch (act) {
                     case SHIP, PARTNER_TRANSFER ->
                         List.of(
                                 ADDRESSEE,
-                                field(ORDER, Header.ORDER).brokenBy(cell -> false),
-                                field(DESPATCH, Header.DESPATCH, Header.DOCUMENT_NUMBER)
+                                field(ORDER, ColumnHeader.ORDER).brokenBy(cell -> false),
+                                field(DESPATCH, ColumnHeader.DESPATCH, ColumnHeader.DOCUMENT_NUMBER)
                                         .brokenBy(cell -> false));
                     case PACK -> List.of(TARGET);
                     case RELEASE ->
                         Stream.concat(Stream.of(LOT), DayColumns.FIELDS.stream())
                                 .toList();
                     case SELL, RETURN, PARTNER_SALE -> TillColumns.FIELDS;
-                    case STEP -> List.of(field(STEP, Header.STEP));
+                    case STEP -> List.of(field(STEP, ColumnHeader.STEP));
                     case RECEIVE, PARTNER_RETURN -> List.<FileField>of();
                 });
-        fields.add(StatedGoods.GTIN);
+        fields.add(StatedGoodsValidator.GTIN);
         if (act != TableAct.RELEASE) {
             fields.add(LOT.brokenBy(cell -> false));
         }
@@ -137,7 +140,7 @@ final class MovementColumns {
 
     /** ERPs also call the code of an item its barcode. */
     private static boolean isBarcodeOfItems(Table table, String header) {
-        return Header.GTIN.test(header)
+        return ColumnHeader.GTIN.test(header)
                 && table.cells(table.header().indexOf(header))
                         .anyMatch(cell -> !cell.isEmpty() && Gtin.read(cell).isEmpty());
     }
@@ -146,7 +149,8 @@ final class MovementColumns {
     private static boolean isDeliveryListOfErp(TableAct act, Table table) {
         return (act == TableAct.SHIP || act == TableAct.PARTNER_TRANSFER)
                 && table.header().stream()
-                        .noneMatch(Header.ADDRESSEE.or(Header.PARTNER).or(Header.SHIP_TO));
+                        .noneMatch(
+                                ColumnHeader.ADDRESSEE.or(ColumnHeader.PARTNER).or(ColumnHeader.SHIP_TO));
     }
 
     /** Beside the numbers of cases, 物流码 is also what a carrier calls its parcel. */
@@ -154,9 +158,9 @@ final class MovementColumns {
         List<Integer> ofItems = columns(table, OF_EACH_ACT.getFirst()::isCalled);
         return ofItems.isEmpty()
                 || (ofItems.stream()
-                                .allMatch(column -> Header.ranksLast(table.name(column))
+                                .allMatch(column -> ColumnHeader.ranksLast(table.name(column))
                                         && table.cells(column).noneMatch(MovementColumns::namesGoods))
-                        && columns(table, Header.CASE.or(Header.PALLET)).stream()
+                        && columns(table, ColumnHeader.CASE.or(ColumnHeader.PALLET)).stream()
                                 .anyMatch(
                                         column -> ColumnSample.of(table, column).tellsRowsApart()));
     }

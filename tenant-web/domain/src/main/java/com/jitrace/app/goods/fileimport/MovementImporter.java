@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.fileimport;
 
-import com.jitrace.app.extension.OfferingSteps;
+import com.jitrace.app.extension.PackStepService;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
@@ -8,13 +8,13 @@ import com.jitrace.app.goods.media.ArchiveRepository;
 import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.MovementRoles;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.movement.step.TableAct;
 import com.jitrace.app.goods.recording.GatedParts;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.goods.selection.VisibleCodes;
+import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -27,7 +27,7 @@ import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.Writer;
@@ -52,11 +52,11 @@ public class MovementImporter implements Importer {
     private static final Pattern BATCH_REF = Pattern.compile("[0-9A-Z]{5}");
 
     private final UnitOfWork unitOfWork;
-    private final VisibleCodes visibleCodes;
-    private final AddresseeNames partners;
-    private final RecordingMovements movements;
+    private final VisibleCodeReader visibleCodeReader;
+    private final AddresseeFinder addresseeFinder;
+    private final MovementService movementService;
     private final LotRepository lotRepository;
-    private final OfferingSteps packs;
+    private final PackStepService packStepService;
     private final ItemLotQueries itemLotQueries;
     private final ArchiveRepository archiveRepository;
     private final MovementRoles movementRoles;
@@ -64,20 +64,20 @@ public class MovementImporter implements Importer {
     @Inject
     MovementImporter(
             UnitOfWork unitOfWork,
-            VisibleCodes visibleCodes,
-            AddresseeNames partners,
-            RecordingMovements movements,
+            VisibleCodeReader visibleCodeReader,
+            AddresseeFinder addresseeFinder,
+            MovementService movementService,
             LotRepository lotRepository,
-            OfferingSteps packs,
+            PackStepService packStepService,
             ItemLotQueries itemLotQueries,
             ArchiveRepository archiveRepository,
             MovementRoles movementRoles) {
         this.unitOfWork = unitOfWork;
-        this.visibleCodes = visibleCodes;
-        this.partners = partners;
-        this.movements = movements;
+        this.visibleCodeReader = visibleCodeReader;
+        this.addresseeFinder = addresseeFinder;
+        this.movementService = movementService;
         this.lotRepository = lotRepository;
-        this.packs = packs;
+        this.packStepService = packStepService;
         this.itemLotQueries = itemLotQueries;
         this.archiveRepository = archiveRepository;
         this.movementRoles = movementRoles;
@@ -137,14 +137,14 @@ public class MovementImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         if (!allows(options)) {
-            throw new UnreadableTable("movements.no-act");
+            throw new UnreadableTableException("movements.no-act");
         }
         Table table = MovementColumns.KIND.read(bytes);
         List<FieldFault> broken = new FieldFile(table, fields(table, options), ColumnChoices.NONE).faults();
         if (!broken.isEmpty()) {
-            throw new UnreadableTable(broken.getFirst());
+            throw new UnreadableTableException(broken.getFirst());
         }
         return table;
     }
@@ -153,7 +153,7 @@ public class MovementImporter implements Importer {
     public List<FileField> fields(Table table, ImportOptions options) {
         return Stream.concat(
                         MovementColumns.of(act(options), table).stream(),
-                        ValueColumns.of(table.header(), packs.packsForFiles(), act(options)).stream())
+                        ValueColumns.of(table.header(), packStepService.packsForFiles(), act(options)).stream())
                 .toList();
     }
 
@@ -166,11 +166,11 @@ public class MovementImporter implements Importer {
     public Writer check(FileCheck check) {
         OrganisationId self = unitOfWork.user().organisation();
         List<Step> read = ValueColumns.withFiles(
-                new ImportCheck(check, unitOfWork.now(), issued(self), partners.of(self)).steps(),
+                new ImportCheck(check, unitOfWork.now(), issued(self), addresseeFinder.of(self)).steps(),
                 check,
-                packs.packsForFiles(),
+                packStepService.packsForFiles(),
                 FileArchive.of(archiveRepository, unitOfWork, check.options().text(FileArchive.OPTION)));
-        StatedLots stated = new StatedLots(unitOfWork, lotRepository);
+        StatedLotValidator stated = new StatedLotValidator(unitOfWork, lotRepository);
         for (Step step : read) {
             if (step.action() instanceof Action.Release release && step.goods() instanceof Selection.Found found) {
                 stated.add(found.items().getFirst().productId(), release)
@@ -178,40 +178,40 @@ public class MovementImporter implements Importer {
                                 .inLine(step.row())));
             }
         }
-        StatedGoods.checkLots(itemLotQueries, check, read);
-        CheckedSteps steps = movements.check(Step.innermostFirst(
+        StatedGoodsValidator.checkLots(itemLotQueries, check, read);
+        CheckedSteps steps = movementService.check(Step.innermostFirst(
                 read.stream().filter(step -> !check.hasFault(step.row())).toList()));
-        new StepReport(check, partners.names(self)).add(steps);
-        return run -> movements.record(steps, write -> run.whole(() -> StepReport.outcome(write.get())));
+        new StepReport(check, addresseeFinder.names(self)).add(steps);
+        return run -> movementService.record(steps, write -> run.whole(() -> StepReport.outcome(write.get())));
     }
 
     private ImportCheck.CodeTable issued(OrganisationId self) {
         return new ImportCheck.CodeTable() {
             @Override
             public Map<String, String> translate(List<String> texts) {
-                return visibleCodes.translate(self, texts);
+                return visibleCodeReader.translate(self, texts);
             }
 
             @Override
             public Set<String> ambiguous(List<String> texts) {
-                return visibleCodes.ambiguous(self, texts);
+                return visibleCodeReader.ambiguous(self, texts);
             }
 
             @Override
             public Map<Code, IssuedItem> locate(List<Code> codes) {
-                return visibleCodes.locate(self, codes);
+                return visibleCodeReader.locate(self, codes);
             }
 
             @Override
             public List<Code> nearest(String mistyped) {
-                return visibleCodes.nearest(self, mistyped);
+                return visibleCodeReader.nearest(self, mistyped);
             }
 
             @Override
             public boolean hasBatch(String text) {
                 Matcher ref = BATCH_REF.matcher(text.toUpperCase(Locale.ROOT));
                 return ref.lookingAt()
-                        && visibleCodes.findBatch(self, ref.group()).isPresent();
+                        && visibleCodeReader.findBatch(self, ref.group()).isPresent();
             }
         };
     }

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.BlockReason;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
@@ -15,9 +15,9 @@ import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Translated;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -57,17 +57,19 @@ public record StepReport(FileCheck check, UnaryOperator<String> partyName) {
     }
 
     /** What the engine has recorded, as the outcome of an import. */
-    public static ListOutcome outcome(Recorded recorded) {
+    public static SaveResult outcome(RecordingResult recorded) {
         return switch (recorded) {
-            case Recorded.Waiting waiting -> new ListOutcome.Stored(List.of(), waiting.items(), 0, waiting.outboxIds());
-            case Recorded.NotRecorded not ->
-                ListOutcome.NotStored.of("", not.refusals().getFirst().code());
+            case RecordingResult.Waiting waiting ->
+                new SaveResult.Stored(List.of(), waiting.items(), 0, waiting.outboxIds());
+            case RecordingResult.NotRecorded not ->
+                SaveResult.NotStored.of("", not.refusals().getFirst().code());
         };
     }
 
     private static RowChange withPlace(RowChange change, Optional<PlaceInput> where) {
         return where.map(place -> change.with(
-                        "place", Translated.by(language -> Regions.withCity(place.city(), place.region(), language))))
+                        "place",
+                        BilingualText.by(language -> Regions.withCity(place.city(), place.region(), language))))
                 .orElse(change);
     }
 

@@ -1,13 +1,13 @@
 package com.jitrace.app.goods.fileimport;
 
 import com.jitrace.app.goods.movement.step.TableAct;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.RowMark;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.WrittenNumber;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +24,9 @@ record TillColumns(TableAct act, boolean signed) {
     private static final String QUANTITY = "quantity";
     private static final String AMOUNT = "amount";
     static final List<FileField> FIELDS = Stream.of(
-                    FileField.of(TYPE, Header.TRANSACTION_TYPE, Header.TYPE),
-                    FileField.of(QUANTITY, Header.QUANTITY),
-                    FileField.of(AMOUNT, Header.AMOUNT))
+                    FileField.of(TYPE, ColumnHeader.TRANSACTION_TYPE, ColumnHeader.TYPE),
+                    FileField.of(QUANTITY, ColumnHeader.QUANTITY),
+                    FileField.of(AMOUNT, ColumnHeader.AMOUNT))
             .map(field -> field.firstWith(cell -> !cell.isEmpty()).brokenBy(cell -> false))
             .toList();
 
@@ -69,7 +69,7 @@ record TillColumns(TableAct act, boolean signed) {
     }
 
     private static boolean says(String cell, Pattern words) {
-        return !cell.isEmpty() && words.matcher(Spelling.fold(cell)).matches();
+        return !cell.isEmpty() && words.matcher(SpellingNormaliser.fold(cell)).matches();
     }
 
     /** A till voids a sale to take it back. */

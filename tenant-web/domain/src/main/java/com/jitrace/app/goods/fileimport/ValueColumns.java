@@ -10,8 +10,8 @@ import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.text.Spelling;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,13 +27,13 @@ final class ValueColumns {
 
     /** All that the act can have, so that a column with another header can be matched to one. */
     static List<FileField> of(List<String> header, List<PackDescription> packs, TableAct act) {
-        Map<String, Translated> labels = new LinkedHashMap<>();
+        Map<String, BilingualText> labels = new LinkedHashMap<>();
         packs.stream()
                 .flatMap(pack -> ofSteps(pack, act))
                 .flatMap(set -> set.fields().stream())
                 .forEach(field -> labels.put(
                         field.name(),
-                        Translated.by(language -> field.label(language.locale()) + " ("
+                        BilingualText.by(language -> field.label(language.locale()) + " ("
                                 + field.pack().name().in(language) + ")")));
         // a misspelt field of a pack counts, so that its rows are refused and its values not dropped
         header.stream()
@@ -41,7 +41,7 @@ final class ValueColumns {
                 .filter(name -> packs.stream()
                         .anyMatch(pack ->
                                 pack.owns(name) && !has(Stream.of(pack.productFields(), pack.lotFields()), name)))
-                .forEach(name -> labels.putIfAbsent(name, new Translated(name, name)));
+                .forEach(name -> labels.putIfAbsent(name, new BilingualText(name, name)));
         return labels.entrySet().stream()
                 .map(field -> FileField.of(
                         field.getKey(),
@@ -51,7 +51,7 @@ final class ValueColumns {
     }
 
     private static String name(String header) {
-        return Spelling.plain(header).toLowerCase(Locale.ROOT);
+        return SpellingNormaliser.plain(header).toLowerCase(Locale.ROOT);
     }
 
     private static Stream<FieldSet> ofSteps(PackDescription pack, TableAct act) {

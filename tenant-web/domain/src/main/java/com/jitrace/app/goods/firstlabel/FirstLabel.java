@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.firstlabel;
 
-import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.outbox.OutboxMessage;
 import java.util.Optional;
 
 /**
@@ -16,7 +16,7 @@ public record FirstLabel(
         String ref,
         String printId,
         int count,
-        Optional<OutboxRow> lastRecord) {
+        Optional<OutboxMessage> lastRecord) {
     public enum Next {
         PRODUCT,
         CODES,

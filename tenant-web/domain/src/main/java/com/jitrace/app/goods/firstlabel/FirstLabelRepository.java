@@ -17,14 +17,14 @@ class FirstLabelRepository {
         this.session = session;
     }
 
-    FirstLabelRow find() {
+    FirstLabelProgress find() {
         return Sql.of("SELECT * FROM first_label")
-                .first(session, FirstLabelRow.class)
-                .orElseGet(() -> new FirstLabelRow("", "", "", 0));
+                .first(session, FirstLabelProgress.class)
+                .orElseGet(() -> new FirstLabelProgress("", "", "", 0));
     }
 
     /** Replaces what was stored, and returns the new row. */
-    FirstLabelRow store(FirstLabelRow row) {
+    FirstLabelProgress store(FirstLabelProgress row) {
         Sql.of(
                         "REPLACE INTO first_label (id, product_id, ref, print_id, outbox_id) VALUES (1, ?)",
                         List.of(row.productId(), row.ref(), row.printId(), row.outboxId()))

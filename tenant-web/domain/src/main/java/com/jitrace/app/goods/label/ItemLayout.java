@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.label;
 
 import com.jitrace.app.label.Barcode;
-import com.jitrace.app.label.Figure;
+import com.jitrace.app.label.LabelElement;
 import com.jitrace.app.label.SvgLabel;
 import com.jitrace.app.label.Typesetter;
 import com.jitrace.app.text.Sentence;
@@ -20,19 +20,19 @@ record ItemLayout(
         LabelDesign design,
         LabelFacts facts,
         LabelFit fit,
-        List<Figure> common,
-        Figure.Symbol symbol,
+        List<LabelElement> common,
+        LabelElement.Symbol symbol,
         LabelColumn.Slot serial,
         LabelColumn.Slot number,
         Optional<LabelColumn.Slot> hiddenCode) {
     /** What this item's label has besides {@link #common}. */
-    List<Figure> figures(LabelItem item, Typesetter typesetter) {
+    List<LabelElement> figures(LabelItem item, Typesetter typesetter) {
         Barcode barcode = symbol.barcode() instanceof Barcode.Gs1Matrix sample
                 ? new Barcode.Gs1Matrix(facts.elements(item.code()), sample.side())
                 : new Barcode.Qr(facts.symbolLink(design.symbol(), item));
         List<String> lines = lines(item);
-        List<Figure> figures = new ArrayList<>(List.of(
-                new Figure.Symbol(symbol.x(), symbol.y(), symbol.module(), barcode),
+        List<LabelElement> figures = new ArrayList<>(List.of(
+                new LabelElement.Symbol(symbol.x(), symbol.y(), symbol.module(), barcode),
                 serial.fill(lines.getFirst(), typesetter),
                 number.fill(lines.getLast(), typesetter)));
         hiddenCode.ifPresent(slot -> figures.add(slot.fill(inGroups(item.hiddenCode()), typesetter)));

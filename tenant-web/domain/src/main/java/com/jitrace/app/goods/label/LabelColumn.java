@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.label;
 
-import com.jitrace.app.label.Figure;
-import com.jitrace.app.label.Logo;
+import com.jitrace.app.label.LabelElement;
+import com.jitrace.app.label.LabelLogo;
 import com.jitrace.app.label.Typesetter;
 import java.util.List;
 
@@ -12,12 +12,12 @@ final class LabelColumn {
 
     /** The place of a text that differs on each label. */
     record Slot(double x, double baseline, double size, double width) {
-        Figure fill(String line, Typesetter typesetter) {
-            return typesetter.fit(new Figure.Text(x, baseline, size, line), width);
+        LabelElement fill(String line, Typesetter typesetter) {
+            return typesetter.fit(new LabelElement.Text(x, baseline, size, line), width);
         }
     }
 
-    private final List<Figure> figures;
+    private final List<LabelElement> figures;
     private final Typesetter typesetter;
     private final double left;
     private final double width;
@@ -25,7 +25,7 @@ final class LabelColumn {
     private double bottom;
 
     /** @param figures gets what is drawn */
-    LabelColumn(List<Figure> figures, Typesetter typesetter, double left, double top, double width, double size) {
+    LabelColumn(List<LabelElement> figures, Typesetter typesetter, double left, double top, double width, double size) {
         this.figures = figures;
         this.typesetter = typesetter;
         this.left = left;
@@ -46,9 +46,9 @@ final class LabelColumn {
         bottom += size / 3;
     }
 
-    void logo(Logo logo) {
+    void logo(LabelLogo logo) {
         double height = Math.min(LOGO_EMS * size, width / logo.widthPerHeight());
-        figures.add(new Figure.Image(left, bottom, height * logo.widthPerHeight(), height, logo));
+        figures.add(new LabelElement.Image(left, bottom, height * logo.widthPerHeight(), height, logo));
         bottom += height;
         gap();
     }

@@ -1,12 +1,12 @@
 package com.jitrace.app.goods.label;
 
 import com.jitrace.app.label.PageGrid;
-import com.jitrace.app.label.Resolution;
+import com.jitrace.app.label.PrinterResolution;
 import com.jitrace.app.label.Typesetter;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -49,8 +49,8 @@ public record LabelDesign(
             300,
             Symbology.QR,
             Set.of(LabelPart.LOGO, LabelPart.NAMES),
-            Translated.of("labels.call").english(),
-            Translated.of("labels.call").chinese());
+            BilingualText.of("labels.call").english(),
+            BilingualText.of("labels.call").chinese());
 
     /** What a label may have besides its symbol and readable text. */
     public enum LabelPart {
@@ -121,8 +121,8 @@ public record LabelDesign(
         return stock.grid(width, height);
     }
 
-    Resolution resolution() {
-        return Resolution.of(dpi).orElseThrow();
+    PrinterResolution resolution() {
+        return PrinterResolution.of(dpi).orElseThrow();
     }
 
     /** What keeps it from being laid out. */
@@ -131,7 +131,7 @@ public record LabelDesign(
         if (Math.min(width, height) < SIDE_MM_MIN || Math.max(width, height) > SIDE_MM_MAX) {
             faults.add(FieldFault.of("width", "labels.size-bad", SIDE_MM_MIN, SIDE_MM_MAX));
         }
-        if (Resolution.of(dpi).isEmpty()) {
+        if (PrinterResolution.of(dpi).isEmpty()) {
             faults.add(FieldFault.of("dpi", "labels.dpi-bad"));
         }
         for (Map.Entry<String, String> words : List.of(Map.entry("english", english), Map.entry("chinese", chinese))) {

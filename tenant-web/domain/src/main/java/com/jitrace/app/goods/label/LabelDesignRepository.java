@@ -17,11 +17,11 @@ class LabelDesignRepository {
         this.session = session;
     }
 
-    List<DesigningLabels.Saved> all() {
+    List<LabelDesignService.Saved> all() {
         return Sql.of("SELECT id, design FROM label_design ORDER BY changed_at DESC, id")
                 .list(
                         session,
-                        row -> new DesigningLabels.Saved(
+                        row -> new LabelDesignService.Saved(
                                 row.getString("id"), LabelDesign.parse(row.getString("design"))));
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.label;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.HiddenCodeLink;
 import com.jitrace.app.label.Gs1Data;
-import com.jitrace.app.label.Logo;
+import com.jitrace.app.label.LabelLogo;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 public record LabelFacts(
         String brand,
-        Optional<Logo> logo,
+        Optional<LabelLogo> logo,
         String product,
         String gtin,
         PrintedLot lot,

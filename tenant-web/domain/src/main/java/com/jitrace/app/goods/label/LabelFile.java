@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.label;
 
 import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.label.Figure;
+import com.jitrace.app.label.LabelElement;
 import com.jitrace.app.label.PdfLabels;
 import com.jitrace.app.label.Typesetter;
 import com.jitrace.app.label.ZplLabels;
@@ -34,7 +34,7 @@ record LabelFile(ItemLayout layout, Typesetter typesetter) {
         }
     }
 
-    private Iterator<List<Figure>> figures(Stream<LabelItem> items) {
+    private Iterator<List<LabelElement>> figures(Stream<LabelItem> items) {
         return items.map(item -> layout.figures(item, typesetter)).iterator();
     }
 

@@ -2,13 +2,13 @@ package com.jitrace.app.goods.label;
 
 import com.jitrace.app.goods.label.LabelDesign.LabelPart;
 import com.jitrace.app.label.Barcode;
-import com.jitrace.app.label.Figure;
 import com.jitrace.app.label.Gs1Data;
+import com.jitrace.app.label.LabelElement;
 import com.jitrace.app.label.Typesetter;
 import com.jitrace.app.label.ZplLabels;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -101,7 +101,7 @@ final class LayoutSearch {
         double corner = design.resolution().nearest(Math.max(margin, border + quiet));
         double behindSymbol = corner + sideModules * module + quiet;
         double bottom = design.grid().height() - margin - (hasHiddenField() ? HIDDEN_CODE_EMS * size : 0);
-        List<Figure> common = new ArrayList<>();
+        List<LabelElement> common = new ArrayList<>();
         LabelColumn heading = arrangement == Arrangement.BOTH_BELOW
                 ? column(common, indent(arrangement, corner, codeEms() * size), behindSymbol, size)
                 : column(common, behindSymbol, corner, size);
@@ -134,7 +134,7 @@ final class LayoutSearch {
             return Optional.empty();
         }
         if (border > 0) {
-            common.addAll(Figure.frame(
+            common.addAll(LabelElement.frame(
                     border,
                     border,
                     design.grid().width() - 2 * border,
@@ -147,7 +147,7 @@ final class LayoutSearch {
                 facts,
                 fit,
                 common,
-                new Figure.Symbol(indent(arrangement, corner, sideModules * module), corner, module, barcode),
+                new LabelElement.Symbol(indent(arrangement, corner, sideModules * module), corner, module, barcode),
                 serial,
                 number,
                 hidden));
@@ -172,11 +172,11 @@ final class LayoutSearch {
                 : corner;
     }
 
-    private boolean holdsHiddenField(List<Figure> common, double left, double size) {
+    private boolean holdsHiddenField(List<LabelElement> common, double left, double size) {
         return !hasHiddenField() || column(common, left, 0, size).holds(LabelFit.USUAL.codeEms);
     }
 
-    private LabelColumn column(List<Figure> common, double left, double top, double size) {
+    private LabelColumn column(List<LabelElement> common, double left, double top, double size) {
         return new LabelColumn(common, typesetter, left, top, design.grid().width() - margin - left, size);
     }
 
@@ -197,18 +197,18 @@ final class LayoutSearch {
     }
 
     /** The second part, across the bottom: a caption, and a frame for the scratch coating. */
-    private LabelColumn.Slot hiddenField(List<Figure> common, double left, double top, double size) {
+    private LabelColumn.Slot hiddenField(List<LabelElement> common, double left, double top, double size) {
         LabelColumn caption = column(common, left, top + size / 2, size);
         inItsLanguages("labels.hidden").forEach(words -> caption.text(words, 1));
         double frameLeft = left + 6.2 * size;
         double width = Math.min(design.grid().width() - margin - frameLeft, 14 * size);
-        common.addAll(Figure.frame(frameLeft, top + size / 2, width, (HIDDEN_CODE_EMS - 0.5) * size));
+        common.addAll(LabelElement.frame(frameLeft, top + size / 2, width, (HIDDEN_CODE_EMS - 0.5) * size));
         return new LabelColumn.Slot(frameLeft + size / 2, top + 2.2 * size, 1.3 * size, width - size);
     }
 
     /** In the languages in which the design has words; in English if it has none. */
     private List<String> inItsLanguages(String key) {
-        Translated words = new Translated(
+        BilingualText words = new BilingualText(
                 Texts.in(design.language().orElse(Language.ENGLISH)).say(key),
                 Texts.in(Language.CHINESE).say(key));
         if (design.chinese().isEmpty()) {

@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.lot;
 
 import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.WrittenDay;
 import java.util.List;
@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 /** The columns with the days of a lot, in any file that names lots. */
 public final class DayColumns {
     public static final List<FileField> FIELDS = List.of(
-            FileField.of(LotForm.MADE, Header.MADE),
-            FileField.of(LotForm.EXPIRES, Header.EXPIRES),
-            FileField.of(LotForm.BEST_BEFORE, Header.BEST_BEFORE));
+            FileField.of(LotForm.MADE, ColumnHeader.MADE),
+            FileField.of(LotForm.EXPIRES, ColumnHeader.EXPIRES),
+            FileField.of(LotForm.BEST_BEFORE, ColumnHeader.BEST_BEFORE));
 
     private static final Pattern SIX_DIGITS = Pattern.compile("[0-9]{4}(?!00)[0-9]{2}");
 

@@ -4,7 +4,7 @@ import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.WrittenDay;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -73,7 +73,7 @@ public record LotForm(String product, String lot, Map<String, String> values) {
         if (typed == null || typed.isBlank()) {
             return typed == null ? known : Optional.empty();
         }
-        List<LocalDate> meanings = meanings(field, Spelling.plain(typed));
+        List<LocalDate> meanings = meanings(field, SpellingNormaliser.plain(typed));
         if (meanings.size() != 1) {
             faults.accept(FieldFault.of(field, meanings.isEmpty() ? "lots.day-bad" : "lots.day-unclear", typed));
             return known;

@@ -6,16 +6,16 @@ import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Translated;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -31,11 +31,11 @@ public class LotImporter implements Importer {
     private static final String PRODUCT = "product";
     private static final String LOT = "lot";
 
-    private final DatingLots dating;
+    private final LotService lotService;
 
     @Inject
-    LotImporter(DatingLots dating) {
-        this.dating = dating;
+    LotImporter(LotService lotService) {
+        this.lotService = lotService;
     }
 
     @Override
@@ -49,7 +49,7 @@ public class LotImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return TableKind.of(ROWS_MAX, fields()).read(bytes);
     }
 
@@ -60,11 +60,11 @@ public class LotImporter implements Importer {
 
     private List<FileField> fields() {
         List<FileField> fields = new ArrayList<>(List.of(
-                FileField.of(PRODUCT, Translated.of("table.field.gtin"), List.of(Header.GTIN))
+                FileField.of(PRODUCT, BilingualText.of("table.field.gtin"), List.of(ColumnHeader.GTIN))
                         .exportedAs("table.field.gtin"),
-                FileField.of(LOT, Header.LOT).required()));
+                FileField.of(LOT, ColumnHeader.LOT).required()));
         fields.addAll(DayColumns.FIELDS);
-        dating.fields().forEach(set -> set.fields().forEach(field -> fields.add(field.asColumn())));
+        lotService.fields().forEach(set -> set.fields().forEach(field -> fields.add(field.asColumn())));
         return fields;
     }
 
@@ -74,26 +74,26 @@ public class LotImporter implements Importer {
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTable {
+    public Writer check(FileCheck check) throws UnreadableTableException {
         if (!check.file().has(PRODUCT)) {
-            throw new UnreadableTable("import.column-missing", "gtin");
+            throw new UnreadableTableException("import.column-missing", "gtin");
         }
-        check.askAbout(Header.SERIAL, Header.LOT, Header.EXPIRES, Header.BEST_BEFORE);
+        check.askAbout(ColumnHeader.SERIAL, ColumnHeader.LOT, ColumnHeader.EXPIRES, ColumnHeader.BEST_BEFORE);
         DayColumns days = new DayColumns(check);
-        List<DatingLots.Typed> rows =
+        List<LotService.Typed> rows =
                 check.wholeRows().stream().map(row -> typed(row, days)).toList();
-        dating.preview(rows, check::fault).forEach(lot -> describe(lot, check));
-        return run -> dating.store(rows, run);
+        lotService.preview(rows, check::fault).forEach(lot -> describe(lot, check));
+        return run -> lotService.store(rows, run);
     }
 
-    private static DatingLots.Typed typed(FieldRow row, DayColumns days) {
+    private static LotService.Typed typed(FieldRow row, DayColumns days) {
         Map<String, String> values = row.values();
         values.keySet().removeAll(Set.of(PRODUCT, LOT));
         values.putAll(days.of(row));
-        return new DatingLots.Typed(row.line(), new LotForm(row.text(PRODUCT), row.text(LOT), values));
+        return new LotService.Typed(row.line(), new LotForm(row.text(PRODUCT), row.text(LOT), values));
     }
 
-    private static void describe(DatingLots.Checked lot, FileCheck check) {
+    private static void describe(LotService.Checked lot, FileCheck check) {
         LotDays before = lot.known().map(ProductionLot::days).orElse(LotDays.NONE);
         String label = lot.known().map(ProductionLot::label).orElseGet(() -> LotRepository.tidy(lot.label()));
         if (before.expires().isPresent() && !before.expires().equals(lot.days().expires())) {

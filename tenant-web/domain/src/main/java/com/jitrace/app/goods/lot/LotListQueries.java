@@ -36,7 +36,7 @@ class LotListQueries {
     }
 
     /** In the order of the ids. */
-    List<DatingLots.LotRow> rows(List<String> ids) {
+    List<LotService.LotRow> rows(List<String> ids) {
         return read(
                 Sql.of("production_lot l JOIN product p ON p.id = l.product_id WHERE ?", SqlList.inOrder("l.id", ids)));
     }
@@ -52,7 +52,7 @@ class LotListQueries {
                 Sql.ascii(text));
     }
 
-    private List<DatingLots.LotRow> read(Sql source) {
+    private List<LotService.LotRow> read(Sql source) {
         return Sql.of(
                         "SELECT l.id, p.id AS product_id, p.name, p.gtin, l.label, l.made_on, l.expires_on, l.best_before, ? AS items, ? AS unsold, l.attributes FROM ?",
                         ItemQueries.countOfLot("l.id", true),
@@ -60,7 +60,7 @@ class LotListQueries {
                         source)
                 .list(
                         session,
-                        row -> new DatingLots.LotRow(
+                        row -> new LotService.LotRow(
                                 row.getString("id"),
                                 row.getString("product_id"),
                                 row.getString("name"),

@@ -2,12 +2,12 @@ package com.jitrace.app.goods.lot;
 
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
-import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.document.Commitments;
+import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.chain.entry.AssignLot;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.Details;
@@ -57,15 +57,15 @@ public class LotRepository {
     }
 
     private final Clock clock;
-    private final Commitments commitments;
-    private final Ids ids;
+    private final CommitmentFactory commitmentFactory;
+    private final IdGenerator idGenerator;
     private final Session session;
 
     @Inject
-    LotRepository(Clock clock, Commitments commitments, Ids ids, Session session) {
+    LotRepository(Clock clock, CommitmentFactory commitmentFactory, IdGenerator idGenerator, Session session) {
         this.clock = clock;
-        this.commitments = commitments;
-        this.ids = ids;
+        this.commitmentFactory = commitmentFactory;
+        this.idGenerator = idGenerator;
         this.session = session;
     }
 
@@ -80,9 +80,9 @@ public class LotRepository {
         if (known.isPresent()) {
             return new Named(known.get().id(), Optional.empty());
         }
-        String id = ids.next();
+        String id = idGenerator.next();
         session.persist(new ProductionLot(id, product, label, clock.millis()));
-        String commitment = commitments.createCommitment(CanonicalJson.EMPTY.with("lot", label));
+        String commitment = commitmentFactory.createCommitment(CanonicalJson.EMPTY.with("lot", label));
         return new Named(id, Optional.of(new Lot(id, product, Optional.of(commitment))));
     }
 
@@ -150,7 +150,7 @@ public class LotRepository {
 
     /** The label as it is stored. */
     public static String tidy(String label) {
-        return Spelling.plain(label).replaceAll("[\\p{Cc}\\s]+", " ").strip();
+        return SpellingNormaliser.plain(label).replaceAll("[\\p{Cc}\\s]+", " ").strip();
     }
 
     /** The lots of a product, newest first. */

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.lot;
 
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.WrittenNumber;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -36,7 +36,7 @@ public enum MaterialUnit {
 
     /** The count of an amount like "35.5" or "0,25 kg"; empty if it is unreadable, too fine, in a unit of another kind, or has two meanings. */
     public Optional<Long> read(String typed) {
-        String text = Spelling.plain(typed).toLowerCase(Locale.ROOT);
+        String text = SpellingNormaliser.plain(typed).toLowerCase(Locale.ROOT);
         List<BigDecimal> meanings = WrittenNumber.converted(text, symbol).stream()
                 .map(BigDecimal::stripTrailingZeros)
                 .toList();
@@ -58,7 +58,7 @@ public enum MaterialUnit {
 
     /** The same, but "5 %" is a share of this count, and nothing is 0. */
     public Optional<Long> readTolerance(String typed, long count) {
-        if (!Spelling.plain(typed).endsWith("%")) {
+        if (!SpellingNormaliser.plain(typed).endsWith("%")) {
             return typed.isBlank() ? Optional.of(0L) : read(typed);
         }
         return WrittenNumber.meanings(typed, "%").stream()

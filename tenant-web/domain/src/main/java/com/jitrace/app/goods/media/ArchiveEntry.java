@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.media;
 
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -26,10 +26,10 @@ public record ArchiveEntry(String path, String hash, String reason, long megabyt
     private static final Pattern CHINESE_BYTES = Pattern.compile("(?:\\p{ASCII}|[\\xA1-\\xFE]{2})*+");
     private static final Pattern WESTERN_BYTES = Pattern.compile("[\\x80-\\x9F]");
 
-    static ArchiveEntry of(String path, TakingFiles.Taking outcome) {
+    static ArchiveEntry of(String path, MediaUploadService.Taking outcome) {
         return switch (outcome) {
-            case TakingFiles.Taken taken -> new ArchiveEntry(path, taken.hash(), "", 0);
-            case TakingFiles.NotTaken why -> new ArchiveEntry(path, "", why.reason(), why.megabytesMax());
+            case MediaUploadService.Taken taken -> new ArchiveEntry(path, taken.hash(), "", 0);
+            case MediaUploadService.NotTaken why -> new ArchiveEntry(path, "", why.reason(), why.megabytesMax());
         };
     }
 
@@ -59,7 +59,7 @@ public record ArchiveEntry(String path, String hash, String reason, long megabyt
     }
 
     /** Empty for a stored file. */
-    public Optional<Translated> refusal() {
-        return hash.isEmpty() ? Optional.of(Translated.of(reason, megabytesMax)) : Optional.empty();
+    public Optional<BilingualText> refusal() {
+        return hash.isEmpty() ? Optional.of(BilingualText.of(reason, megabytesMax)) : Optional.empty();
     }
 }

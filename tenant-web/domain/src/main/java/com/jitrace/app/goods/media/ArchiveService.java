@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.media;
 
-import com.jitrace.app.goods.media.kind.Kind;
-import com.jitrace.app.limit.Busy;
-import com.jitrace.app.limit.Slots;
+import com.jitrace.app.goods.media.kind.MediaKind;
+import com.jitrace.app.limit.NoFreeSlotException;
+import com.jitrace.app.limit.WorkSlots;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -41,7 +41,7 @@ public class ArchiveService {
     private static final long WAIT_MILLIS_MAX = 1_000;
 
     /** Not those of single uploads, because a ZIP file can take minutes. */
-    private static final Slots SLOTS = new Slots("ZIP files", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+    private static final WorkSlots SLOTS = new WorkSlots("ZIP files", AT_ONCE_MAX, WAIT_MILLIS_MAX);
 
     /** With folders and the files that systems add. */
     private static final int ENTRIES_MAX = 4 * FILES_MAX;
@@ -58,23 +58,23 @@ public class ArchiveService {
 
     private final Set<OrganisationId> uploading = ConcurrentHashMap.newKeySet();
     private final UnitOfWork unitOfWork;
-    private final TakingFiles takingFiles;
+    private final MediaUploadService mediaUploadService;
     private final ArchiveRepository archiveRepository;
 
     @Inject
-    ArchiveService(UnitOfWork unitOfWork, TakingFiles takingFiles, ArchiveRepository archiveRepository) {
+    ArchiveService(UnitOfWork unitOfWork, MediaUploadService mediaUploadService, ArchiveRepository archiveRepository) {
         this.unitOfWork = unitOfWork;
-        this.takingFiles = takingFiles;
+        this.mediaUploadService = mediaUploadService;
         this.archiveRepository = archiveRepository;
     }
 
-    /** Throws {@link Busy} while the organisation uploads another ZIP file, or too many others do. */
+    /** Throws {@link NoFreeSlotException} while the organisation uploads another ZIP file, or too many others do. */
     public Outcome upload(InputStream upload) {
         OrganisationId sender = unitOfWork.user().organisation();
         if (!uploading.add(sender)) {
-            throw new Busy(1, 0);
+            throw new NoFreeSlotException(1, 0);
         }
-        try (Slots.Slot slot = SLOTS.take();
+        try (WorkSlots.Slot slot = SLOTS.take();
                 UploadFile spooled = UploadFile.of(upload, BYTES_MAX)) {
             return spooled.bytes() > BYTES_MAX ? tooLarge() : unpack(spooled.file());
         } finally {
@@ -116,17 +116,17 @@ public class ArchiveService {
     private static long pixels(ZipFile zip, List<? extends ZipEntry> files) throws IOException {
         long pixels = 0;
         for (ZipEntry entry : files) {
-            if (entry.getSize() <= Redrawn.UPLOAD_BYTES_MAX) {
-                pixels += Redrawn.pixelsToDecode(content(zip, entry));
+            if (entry.getSize() <= ReencodedPicture.UPLOAD_BYTES_MAX) {
+                pixels += ReencodedPicture.pixelsToDecode(content(zip, entry));
             }
         }
         return pixels;
     }
 
-    private TakingFiles.Taking take(ZipFile zip, ZipEntry entry) throws IOException {
-        return entry.getSize() > Kind.PDF.bytesMax()
-                ? TakingFiles.tooLarge(Kind.PDF)
-                : takingFiles.examineDocument(unitOfWork.user(), new ByteArrayInputStream(content(zip, entry)));
+    private MediaUploadService.Taking take(ZipFile zip, ZipEntry entry) throws IOException {
+        return entry.getSize() > MediaKind.PDF.bytesMax()
+                ? MediaUploadService.tooLarge(MediaKind.PDF)
+                : mediaUploadService.examineDocument(unitOfWork.user(), new ByteArrayInputStream(content(zip, entry)));
     }
 
     /** Reads no more than the directory states, whatever the entry unpacks to. */

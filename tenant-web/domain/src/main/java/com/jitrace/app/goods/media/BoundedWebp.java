@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.media;
 
-import com.jitrace.app.limit.ReadingMemory;
+import com.jitrace.app.limit.ReadMemoryBudget;
 import com.sun.management.ThreadMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -87,7 +87,7 @@ final class BoundedWebp extends ImageInputStreamImpl {
                 !type.equals("ICCP") || profileBytes(chunk) <= file.limit(),
                 "a colour profile is larger than its file");
         require(
-                !lossless || ReadingMemory.isEnoughFor(heapBytes() + canvasPixels * SCALING_BYTES_PER_PIXEL),
+                !lossless || ReadMemoryBudget.isEnoughFor(heapBytes() + canvasPixels * SCALING_BYTES_PER_PIXEL),
                 "the heap is too small for this picture");
         allocatedBytesMax = lossless ? THREADS.getCurrentThreadAllocatedBytes() + heapBytes() : Long.MAX_VALUE;
     }

@@ -14,10 +14,10 @@ public record CleanPhoto(byte[] jpeg) {
 
     /**
      * Empty when the upload is no complete JPEG, PNG or WebP picture of at most 8 MB and 50 megapixels (30 for WebP and progressive JPEG). Throws
-     * {@link com.jitrace.app.limit.Busy} when too many pictures come at the same time.
+     * {@link com.jitrace.app.limit.NoFreeSlotException} when too many pictures come at the same time.
      */
     public static Optional<CleanPhoto> of(byte[] upload) {
-        return Redrawn.of(upload).map(redrawn -> new CleanPhoto(redrawn.jpeg()));
+        return ReencodedPicture.of(upload).map(redrawn -> new CleanPhoto(redrawn.jpeg()));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.media;
 
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Translated;
 import com.jitrace.chain.merkle.Hash;
 import java.text.Normalizer;
 import java.util.HashMap;
@@ -85,7 +85,8 @@ public final class FileArchive {
         ArchiveEntry entry = entries.iterator().next();
         return entry.refusal()
                 .<Lookup>map(why -> new Missing(
-                        Sentence.ofPack(Translated.by(language -> cell + ": " + why.in(language))), "archive.refused"))
+                        Sentence.ofPack(BilingualText.by(language -> cell + ": " + why.in(language))),
+                        "archive.refused"))
                 .orElseGet(() -> new Found(entry.hash(), withoutFolders(cell.strip())));
     }
 

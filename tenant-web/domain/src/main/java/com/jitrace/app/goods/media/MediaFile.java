@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.media;
 
-import com.jitrace.app.goods.media.kind.Kind;
+import com.jitrace.app.goods.media.kind.MediaKind;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -22,7 +22,7 @@ public class MediaFile {
     @SuppressWarnings("NullAway.Init")
     protected MediaFile() {}
 
-    MediaFile(String hash, Kind kind, long bytes, String addedBy, long addedAt) {
+    MediaFile(String hash, MediaKind kind, long bytes, String addedBy, long addedAt) {
         this.hash = hash;
         this.mediaType = kind.mediaType();
         this.bytes = bytes;
@@ -35,8 +35,8 @@ public class MediaFile {
         return hash;
     }
 
-    public Kind kind() {
-        return Kind.of(mediaType).orElseThrow();
+    public MediaKind kind() {
+        return MediaKind.of(mediaType).orElseThrow();
     }
 
     public long bytes() {

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.media;
 
-import com.jitrace.app.goods.media.kind.Kind;
+import com.jitrace.app.goods.media.kind.MediaKind;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -34,7 +34,7 @@ class MediaFileRepository {
      * @param hash SHA-256 of the content, 64 hex digits
      * @param by account that uploaded it
      */
-    record Item(String hash, Kind kind, long bytes, String by) {}
+    record Item(String hash, MediaKind kind, long bytes, String by) {}
 
     /** Stores the file; false when there is not enough space. The same file twice is stored once. Waits for other transactions that add files. */
     boolean put(Item item, InputStream content, long now) {
@@ -45,13 +45,13 @@ class MediaFileRepository {
             return true;
         }
         forget(space, now);
-        if (space.bytes() + item.bytes() > TakingFiles.SPACE_BYTES_MAX) {
+        if (space.bytes() + item.bytes() > MediaUploadService.SPACE_BYTES_MAX) {
             return false;
         }
         session.persist(new MediaFile(item.hash(), item.kind(), item.bytes(), item.by(), now));
         session.flush();
         try {
-            Content.divide(content, (number, part) -> {
+            MediaContent.divide(content, (number, part) -> {
                 MediaPart row = new MediaPart(new MediaPart.Id(item.hash(), number), part);
                 session.persist(row);
                 session.flush();

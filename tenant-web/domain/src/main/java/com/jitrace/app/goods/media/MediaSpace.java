@@ -32,7 +32,7 @@ public class MediaSpace {
 
     /** Counts a picture; false if there is no room for it. */
     boolean addPicture(long more) {
-        if (pictureBytes + more > Pictures.SPACE_BYTES_MAX) {
+        if (pictureBytes + more > PictureService.SPACE_BYTES_MAX) {
             return false;
         }
         pictureBytes += more;

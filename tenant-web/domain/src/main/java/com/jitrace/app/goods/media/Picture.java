@@ -23,7 +23,7 @@ public class Picture {
     @SuppressWarnings("NullAway.Init")
     protected Picture() {}
 
-    Picture(String hash, Redrawn redrawn, String addedBy, long addedAt) {
+    Picture(String hash, ReencodedPicture redrawn, String addedBy, long addedAt) {
         this.hash = hash;
         this.width = redrawn.width();
         this.height = redrawn.height();

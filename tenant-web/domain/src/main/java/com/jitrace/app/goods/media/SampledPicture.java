@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.media;
 
-import com.jitrace.app.limit.ReadingMemory;
-import com.jitrace.app.limit.Slots;
+import com.jitrace.app.limit.ReadMemoryBudget;
+import com.jitrace.app.limit.WorkSlots;
 import com.twelvemonkeys.imageio.plugins.webp.WebPImageReaderSpi;
 import java.awt.Transparency;
 import java.awt.color.ColorSpace;
@@ -26,10 +26,10 @@ import javax.imageio.stream.ImageInputStream;
  */
 final class SampledPicture {
     /** Largest side of the result in pixels: enough for a smooth picture of a third of it. */
-    static final int SIDE_PIXELS_MAX = 3 * Redrawn.SIDE_PIXELS_MAX;
+    static final int SIDE_PIXELS_MAX = 3 * ReencodedPicture.SIDE_PIXELS_MAX;
 
     /** Most memory of the result; pictures can have up to 8 bytes for each pixel. A small heap leaves room for its copies. */
-    static final int BYTES_MAX = Math.clamp(ReadingMemory.bytes() / 5, 8 << 20, 32 << 20);
+    static final int BYTES_MAX = Math.clamp(ReadMemoryBudget.bytes() / 5, 8 << 20, 32 << 20);
 
     /** Largest side of an upload in pixels, as in JPEG. The decoders have whole rows in memory. */
     private static final int UPLOAD_SIDE_PIXELS_MAX = 65_535;
@@ -46,7 +46,7 @@ final class SampledPicture {
     }
 
     /**
-     * Decodes and reduces a picture when there is memory for that; throws {@link com.jitrace.app.limit.Busy}. Empty when the header tells of more than
+     * Decodes and reduces a picture when there is memory for that; throws {@link com.jitrace.app.limit.NoFreeSlotException}. Empty when the header tells of more than
      * {@code pixelsMax} pixels. Ends the reader.
      */
     static <T> Optional<T> read(byte[] upload, ImageReader reader, long pixelsMax, Reduction<T> reduction)
@@ -59,7 +59,7 @@ final class SampledPicture {
                 return Optional.empty();
             }
             long ofDecoder = in instanceof BoundedWebp webp ? webp.heapBytes() : (long) upload.length * METADATA_FACTOR;
-            try (Slots.Slot memory = ReadingMemory.reserve(ofDecoder + heapBytes(width, height))) {
+            try (WorkSlots.Slot memory = ReadMemoryBudget.reserve(ofDecoder + heapBytes(width, height))) {
                 int step = step(width, height, bytesPerPixel(reader));
                 ImageReadParam some = reader.getDefaultReadParam();
                 some.setSourceSubsampling(step, step, 0, 0);

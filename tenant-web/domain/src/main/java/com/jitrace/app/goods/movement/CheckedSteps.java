@@ -34,12 +34,12 @@ public final class CheckedSteps {
     private final List<String> openedUnits;
     private final int items;
 
-    CheckedSteps(Draft draft, List<String> openedUnits) {
+    CheckedSteps(MovementDraft draft, List<String> openedUnits) {
         this(draft.self, draft.steps, draft.entries, openedUnits);
     }
 
     /** One accepted step of the draft, with entries of its own. */
-    CheckedSteps(Draft draft, PlannedStep one) {
+    CheckedSteps(MovementDraft draft, PlannedStep one) {
         this(draft.self, List.of(one), PlannedEntry.of(draft, List.of(one)), List.of());
     }
 
@@ -59,8 +59,8 @@ public final class CheckedSteps {
         this.openedUnits = openedUnits;
         this.items = ItemLists.count(ItemLists.joined(good.stream().flatMap(one -> one.items().stream())));
         StepRound.grouped(good.stream().filter(one -> !one.findings.isEmpty()).toList(), one -> one.step.row())
-                .forEach((row, ofRow) ->
-                        findingsByRow.put(row, Ruling.gravest(ofRow.stream().flatMap(one -> one.findings.stream()))));
+                .forEach((row, ofRow) -> findingsByRow.put(
+                        row, MovementRuling.gravest(ofRow.stream().flatMap(one -> one.findings.stream()))));
     }
 
     public List<Step> accepted() {
@@ -85,7 +85,7 @@ public final class CheckedSteps {
 
     /** The gravest of them, each once. */
     public List<PackFinding> findings() {
-        return Ruling.gravest(findingsByRow.values().stream().flatMap(List::stream));
+        return MovementRuling.gravest(findingsByRow.values().stream().flatMap(List::stream));
     }
 
     /** The labels of the units out of which the accepted steps ship or sell only some items. */

@@ -2,10 +2,10 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.movement.command.CorrectGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.selection.ResolvedSelection;
@@ -36,9 +36,9 @@ import java.util.stream.IntStream;
  */
 @ApplicationScoped
 class CorrectionPlanner {
-    private final CertifiedRecords records;
+    private final CertifiedRecordFinder certifiedRecordFinder;
     private final MovementRules rules;
-    private final Recording recording;
+    private final EventRecorder eventRecorder;
     private final SelectionResolver resolver;
     private final UnitOfWork unitOfWork;
     private final MovementQueries movementQueries;
@@ -46,33 +46,33 @@ class CorrectionPlanner {
 
     @Inject
     CorrectionPlanner(
-            CertifiedRecords records,
+            CertifiedRecordFinder certifiedRecordFinder,
             MovementRules rules,
-            Recording recording,
+            EventRecorder eventRecorder,
             SelectionResolver resolver,
             UnitOfWork unitOfWork,
             MovementQueries movementQueries,
             UnitRepository unitRepository) {
         this.unitOfWork = unitOfWork;
         this.resolver = resolver;
-        this.records = records;
+        this.certifiedRecordFinder = certifiedRecordFinder;
         this.rules = rules;
-        this.recording = recording;
+        this.eventRecorder = eventRecorder;
         this.movementQueries = movementQueries;
         this.unitRepository = unitRepository;
     }
 
     MovementPlan correct(SignedIn who, long submission, Optional<PlaceInput> where) {
         OrganisationId self = who.organisation();
-        Optional<Outbox.Certified> found = records.find(self, submission);
+        Optional<Outbox.Certified> found = certifiedRecordFinder.find(self, submission);
         if (found.isEmpty()) {
             return MovementPlan.refused("", "capture.unknown-submission");
         }
         Outbox.Certified certified = found.get();
-        List<Reversal> reversals = records.reversals(self, certified);
+        List<CorrectionReversal> reversals = certifiedRecordFinder.reversals(self, certified);
         List<Goods> goods =
                 reversals.stream().flatMap(one -> one.goods().stream()).toList();
-        List<BrandShare> shares = records.shares(self, certified, goods);
+        List<BrandShare> shares = certifiedRecordFinder.shares(self, certified, goods);
         if (shares.isEmpty()) {
             return MovementPlan.refused(
                     "", reversals.isEmpty() || !goods.isEmpty() ? "capture.not-correctable" : "capture.moved-on");
@@ -111,7 +111,7 @@ class CorrectionPlanner {
 
     private Predicate<ItemEvent> isMeant(OrganisationId self, CorrectGoods command) {
         Set<String> entries = command.submissions().stream()
-                .flatMap(id -> records.find(self, id).stream())
+                .flatMap(id -> certifiedRecordFinder.find(self, id).stream())
                 .flatMap(record -> IntStream.range(0, record.statements().size())
                         .mapToObj(index -> record.entry(index).toString()))
                 .collect(Collectors.toSet());
@@ -121,30 +121,32 @@ class CorrectionPlanner {
     }
 
     private MovementPlan plan(
-            SignedIn who, List<Reversal> reversals, List<BrandShare> shares, Optional<PlaceInput> where) {
+            SignedIn who, List<CorrectionReversal> reversals, List<BrandShare> shares, Optional<PlaceInput> where) {
         Goods first = shares.getFirst().goods();
         List<Refusal> refusals = rules.firstRefusals(
                 who.organisation(), Movement.of(Movement.Procedure.CORRECTION, Act.CORRECT, where, shares));
         BrandShare all = BrandShare.together(first, shares)
-                .of(first, reversals.stream().mapToInt(Reversal::items).sum());
+                .of(
+                        first,
+                        reversals.stream().mapToInt(CorrectionReversal::items).sum());
         return MovementPlan.unless(refusals, () -> {
-            Recorded recorded = recording.write(
+            RecordingResult recorded = eventRecorder.write(
                     who,
-                    recording.now(Act.CORRECT, where),
+                    eventRecorder.now(Act.CORRECT, where),
                     List.of(all),
                     (share, details) -> statements(reversals, details));
-            return recorded instanceof Recorded.Waiting waiting ? waiting.without(movedOn(reversals)) : recorded;
+            return recorded instanceof RecordingResult.Waiting waiting ? waiting.without(movedOn(reversals)) : recorded;
         });
     }
 
-    private static List<Statement> statements(List<Reversal> reversals, Details details) {
+    private static List<Statement> statements(List<CorrectionReversal> reversals, Details details) {
         return reversals.stream()
                 .<Statement>flatMap(one -> one.goods().map(goods -> new Correct(goods, one.entry(), details)).stream())
                 .toList();
     }
 
-    private static List<NamedGoods> movedOn(List<Reversal> reversals) {
-        return reversals.stream().map(Reversal::movedOn).reduce(Pieces.NONE, Pieces::or).stretches().stream()
+    private static List<NamedGoods> movedOn(List<CorrectionReversal> reversals) {
+        return reversals.stream().map(CorrectionReversal::movedOn).reduce(Pieces.NONE, Pieces::or).stretches().stream()
                 .map(some -> NamedGoods.items(
                         some.ref(), some.span().first(), some.span().last()))
                 .toList();

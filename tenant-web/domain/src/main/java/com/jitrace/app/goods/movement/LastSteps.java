@@ -30,8 +30,8 @@ record LastSteps(List<ItemMap.Part<Optional<ItemEvent>>> parts) {
     }
 
     /** Empty if a step moved a unit of which these items are only a part. Each item must have a step. */
-    Optional<List<Reversal>> reversals(UnitRepository unitRepository) {
-        List<Reversal> all = new ArrayList<>();
+    Optional<List<CorrectionReversal>> reversals(UnitRepository unitRepository) {
+        List<CorrectionReversal> all = new ArrayList<>();
         for (List<ItemMap.Part<Optional<ItemEvent>>> ofEntry : StepRound.grouped(
                         parts, part -> part.value().orElseThrow().entry())
                 .values()) {
@@ -40,13 +40,13 @@ record LastSteps(List<ItemMap.Part<Optional<ItemEvent>>> parts) {
             EntryName entry = EntryName.parse(step.entry());
             if (step.viaUnit().isEmpty()) {
                 ItemLists.portions(items)
-                        .forEach(some -> all.add(new Reversal(
+                        .forEach(some -> all.add(new CorrectionReversal(
                                 entry, Optional.of(new Goods.Loose(some)), Pieces.ofItems(some), Pieces.NONE)));
             } else if (unitRepository.contents(step.viaUnit()).stream()
                             .mapToInt(row -> row.run().count())
                             .sum()
                     == ItemLists.count(items)) {
-                all.add(new Reversal(
+                all.add(new CorrectionReversal(
                         entry, Optional.of(Goods.unit(step.viaUnit())), Pieces.ofItems(items), Pieces.NONE));
             } else {
                 return Optional.empty();

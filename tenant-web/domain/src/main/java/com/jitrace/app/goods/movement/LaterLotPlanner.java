@@ -4,7 +4,7 @@ import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.goods.movement.step.LabelledRelease;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.goods.selection.ResolvedSelection;
@@ -24,7 +24,7 @@ class LaterLotPlanner {
 
     private final SelectionResolver resolver;
     private final MovementRules rules;
-    private final Recording recording;
+    private final EventRecorder eventRecorder;
     private final LotRepository lotRepository;
     private final UnitOfWork unitOfWork;
     private final UnnamedLotQueries unnamedLotQueries;
@@ -33,13 +33,13 @@ class LaterLotPlanner {
     LaterLotPlanner(
             SelectionResolver resolver,
             MovementRules rules,
-            Recording recording,
+            EventRecorder eventRecorder,
             LotRepository lotRepository,
             UnitOfWork unitOfWork,
             UnnamedLotQueries unnamedLotQueries) {
         this.resolver = resolver;
         this.rules = rules;
-        this.recording = recording;
+        this.eventRecorder = eventRecorder;
         this.lotRepository = lotRepository;
         this.unitOfWork = unitOfWork;
         this.unnamedLotQueries = unnamedLotQueries;
@@ -69,10 +69,10 @@ class LaterLotPlanner {
         if (otherDays.isPresent()) {
             return new MovementPlan.Refused(List.of(otherDays.get()));
         }
-        Recording.Event event = recording.now(Act.RELEASE, Optional.empty());
+        EventRecorder.Event event = eventRecorder.now(Act.RELEASE, Optional.empty());
         Movement movement = Movement.of(Movement.Procedure.BRAND_ORDER, event.act(), event.where(), goods.shares());
         return MovementPlan.unless(rules.firstRefusals(who.organisation(), movement), () -> {
-            Recording.Entries entries = recording.begin(LotRepository.ASSIGNMENT);
+            EventRecorder.Entries entries = eventRecorder.begin(LotRepository.ASSIGNMENT);
             goods.shares()
                     .forEach(items -> entries.add(event, items, Optional.empty(), (share, details) -> {
                         LotRepository.Named lot = lotRepository.named(products.getFirst(), command.lot());

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.outcome.Refusal;
 import java.util.List;
 import java.util.function.Supplier;
@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /** A checked command. */
 sealed interface MovementPlan {
     /** @param write writes the decision in the given transaction of the organisation; it is repeated when that loses a race */
-    record Ready(Supplier<Recorded> write) implements MovementPlan {}
+    record Ready(Supplier<RecordingResult> write) implements MovementPlan {}
 
     /** @param prepare uses something up outside the transaction, such as numbers for labels, so a dry run must not call it */
     record Deferred(Supplier<MovementPlan> prepare) implements MovementPlan {}
@@ -16,11 +16,11 @@ sealed interface MovementPlan {
     record Refused(List<Refusal> refusals) implements MovementPlan {}
 
     /** What the transaction does; a refused plan writes nothing. */
-    default Supplier<Recorded> writer() {
+    default Supplier<RecordingResult> writer() {
         return switch (this) {
             case Ready ready -> ready.write();
             case Deferred deferred -> deferred.prepare().get().writer();
-            case Refused refused -> () -> new Recorded.NotRecorded(refused.refusals());
+            case Refused refused -> () -> new RecordingResult.NotRecorded(refused.refusals());
         };
     }
 
@@ -28,7 +28,7 @@ sealed interface MovementPlan {
         return new Refused(List.of(new Refusal(subject, code)));
     }
 
-    static MovementPlan unless(List<Refusal> refusals, Supplier<Recorded> write) {
+    static MovementPlan unless(List<Refusal> refusals, Supplier<RecordingResult> write) {
         return refusals.isEmpty() ? new Ready(write) : new Refused(refusals);
     }
 }

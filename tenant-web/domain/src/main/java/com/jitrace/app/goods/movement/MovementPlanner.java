@@ -31,7 +31,7 @@ import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Limits;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -54,7 +54,7 @@ class MovementPlanner {
     private final StepWriter writer;
     private final LaterLotPlanner laterLots;
     private final CorrectionPlanner corrections;
-    private final Ids ids;
+    private final IdGenerator idGenerator;
     private final SelectionResolver resolver;
 
     @Inject
@@ -63,14 +63,14 @@ class MovementPlanner {
             StepWriter writer,
             LaterLotPlanner laterLots,
             CorrectionPlanner corrections,
-            Ids ids,
+            IdGenerator idGenerator,
             SelectionResolver resolver) {
         this.resolver = resolver;
         this.checker = checker;
         this.writer = writer;
         this.laterLots = laterLots;
         this.corrections = corrections;
-        this.ids = ids;
+        this.idGenerator = idGenerator;
     }
 
     MovementPlan plan(SignedIn who, MovementCommand command, Map<String, String> values) {
@@ -202,7 +202,7 @@ class MovementPlanner {
         Action.Pack.Target target = command.unit().isPresent() ? Action.Pack.Target.KNOWN : Action.Pack.Target.NEW;
         Step packing = new Step(
                 0,
-                new Action.Pack(command.unit().orElseGet(ids::next), target, label, true),
+                new Action.Pack(command.unit().orElseGet(idGenerator::next), target, label, true),
                 command.contents(),
                 command.where());
         return planAll(who, Stream.concat(before.stream(), Stream.of(packing)).toList());
@@ -283,7 +283,7 @@ class MovementPlanner {
 
     private Action.Pack newUnit(Iterator<Sscc> numbers) {
         return new Action.Pack(
-                ids.next(),
+                idGenerator.next(),
                 Action.Pack.Target.NEW,
                 numbers.hasNext() ? Optional.of(UnitNumber.of(numbers.next())) : Optional.empty(),
                 false);

@@ -17,7 +17,7 @@ import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.movement.command.TransferGoods;
 import com.jitrace.app.goods.movement.command.UnpackGoods;
-import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -64,7 +64,7 @@ public class MovementRoles {
 
     public void require(UnitOfWork unitOfWork, Act act) {
         if (!allow(unitOfWork, act)) {
-            throw new NotAllowed("your role does not allow this");
+            throw new AccessDeniedException("your role does not allow this");
         }
     }
 

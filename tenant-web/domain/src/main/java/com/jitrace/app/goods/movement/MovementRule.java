@@ -42,7 +42,7 @@ public interface MovementRule {
     List<Refusal> refusals(OrganisationId self, Movement movement);
 
     /** The same for a rule that has more to say than refusals. */
-    default Ruling judge(OrganisationId self, Movement movement) {
-        return Ruling.of(refusals(self, movement));
+    default MovementRuling judge(OrganisationId self, Movement movement) {
+        return MovementRuling.of(refusals(self, movement));
     }
 }

@@ -30,15 +30,16 @@ public class MovementRules {
     }
 
     /** The same, and what packs add. */
-    public Ruling judge(OrganisationId self, Movement movement) {
-        Ruling ruling = Ruling.of(List.of());
+    public MovementRuling judge(OrganisationId self, Movement movement) {
+        MovementRuling ruling = MovementRuling.of(List.of());
         for (MovementRule.Stage stage : MovementRule.Stage.values()) {
             for (MovementRule rule : of(stage, movement.procedure(), movement.act())) {
                 ruling = ruling.and(rule.judge(self, movement));
             }
             if (!ruling.refusals().isEmpty()) {
-                return Ruling.of(
-                        ruling.refusals().stream().limit(Ruling.REFUSALS_MAX).toList());
+                return MovementRuling.of(ruling.refusals().stream()
+                        .limit(MovementRuling.REFUSALS_MAX)
+                        .toList());
             }
         }
         return ruling;

@@ -4,7 +4,7 @@ import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.expected.ItemLists;
 import com.jitrace.app.goods.expected.ItemMap;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The entries of a step that a brand records for its partners. docs/trace/trade.md lists them. */
-record PartnerEntries(Draft draft, Action action, Recording.Event event) {
+record PartnerEntries(MovementDraft draft, Action action, EventRecorder.Event event) {
     List<PlannedEntry> of(BrandShare share) {
         if (share.unit().isEmpty()) {
             return ofItems(action, event, share, share.items());
@@ -31,7 +31,8 @@ record PartnerEntries(Draft draft, Action action, Recording.Event event) {
     }
 
     /** An entry has the items of one partner, so that a reported sale has one seller. */
-    private List<PlannedEntry> ofItems(Action done, Recording.Event when, BrandShare share, List<BatchItems> items) {
+    private List<PlannedEntry> ofItems(
+            Action done, EventRecorder.Event when, BrandShare share, List<BatchItems> items) {
         List<PlannedEntry> entries = new ArrayList<>();
         StepRound.grouped(draft.goods.states(items), part -> draft.goods.bestKnownCustody(part.value()))
                 .forEach((custody, parts) -> share.with(
@@ -42,7 +43,7 @@ record PartnerEntries(Draft draft, Action action, Recording.Event event) {
 
     private List<PlannedEntry> offPallet(BrandShare share, String unit) {
         boolean goesOn = action instanceof Action.Ship;
-        Recording.Event back = goesOn ? withoutPlace(Act.RECEIVE, Optional.empty()) : event;
+        EventRecorder.Event back = goesOn ? withoutPlace(Act.RECEIVE, Optional.empty()) : event;
         List<PlannedEntry> entries =
                 new ArrayList<>(ofItems(new Action.Receive(true), back, share, draft.goods.contents(unit)));
         String repacked = repack(share, unit, entries);
@@ -76,11 +77,11 @@ record PartnerEntries(Draft draft, Action action, Recording.Event event) {
         return id;
     }
 
-    private Recording.Event withoutPlace(Act act, Optional<CanonicalJson> document) {
-        return new Recording.Event(act, Optional.empty(), event.at(), document);
+    private EventRecorder.Event withoutPlace(Act act, Optional<CanonicalJson> document) {
+        return new EventRecorder.Event(act, Optional.empty(), event.at(), document);
     }
 
-    private PlannedEntry entry(Action done, Recording.Event when, BrandShare share, Optional<String> from) {
+    private PlannedEntry entry(Action done, EventRecorder.Event when, BrandShare share, Optional<String> from) {
         return new PlannedEntry(
                 done, when, share, Optional.empty(), Optional.empty(), Optional.empty(), from, action.act());
     }

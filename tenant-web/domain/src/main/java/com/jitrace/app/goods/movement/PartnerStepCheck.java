@@ -6,7 +6,7 @@ import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -23,18 +23,18 @@ class PartnerStepCheck {
     private final Databases databases;
     private final PartnerGoodsQueries queries;
     private final ChainRules rules;
-    private final Ids ids;
+    private final IdGenerator idGenerator;
 
     @Inject
-    PartnerStepCheck(Databases databases, PartnerGoodsQueries queries, ChainRules rules, Ids ids) {
+    PartnerStepCheck(Databases databases, PartnerGoodsQueries queries, ChainRules rules, IdGenerator idGenerator) {
         this.databases = databases;
         this.queries = queries;
         this.rules = rules;
-        this.ids = ids;
+        this.idGenerator = idGenerator;
     }
 
     /** The validators let a brand order any shipment, so this is checked also while the state of the goods is not sure. */
-    void check(Draft draft, List<PlannedStep> steps) {
+    void check(MovementDraft draft, List<PlannedStep> steps) {
         Set<String> holders = steps.stream()
                 .flatMap(one -> draft.goods.states(one.items()).stream())
                 .map(part -> draft.goods.bestKnownCustody(part.value()).holder())
@@ -53,18 +53,18 @@ class PartnerStepCheck {
         numberNewCases(draft, steps);
     }
 
-    private static void check(Draft draft, PlannedStep one, BrandShare share, Set<String> silent) {
+    private static void check(MovementDraft draft, PlannedStep one, BrandShare share, Set<String> silent) {
         CustodyCheck check = new CustodyCheck(draft.goods, share.party().id(), true);
         String addressee = one.action() instanceof Action.Ship ship ? ship.to() : "";
         check.itemsOfPartner(share.items(), silent::contains, addressee)
                 .forEach(blocked -> one.refuse(blocked.refusal()));
         share.unit()
                 .flatMap(unit -> check.unitOfPartner(unit, silent::contains, addressee))
-                .ifPresent(blocked -> one.refuse(StepCustody.asNamed(one, blocked.refusal())));
+                .ifPresent(blocked -> one.refuse(StepCustodyChecker.asNamed(one, blocked.refusal())));
     }
 
     /** Nothing can be taken off a pallet that is in transit, so a case is packed anew, under its old number. */
-    private void numberNewCases(Draft draft, List<PlannedStep> steps) {
+    private void numberNewCases(MovementDraft draft, List<PlannedStep> steps) {
         List<String> cases = steps.stream()
                 .filter(PlannedStep::isAccepted)
                 .flatMap(one -> BrandShare.unitsOf(one.moved).stream())
@@ -76,7 +76,7 @@ class PartnerStepCheck {
         Map<String, String> numbers =
                 cases.isEmpty() ? Map.of() : databases.readOnly(draft.self, () -> queries.numbers(cases));
         for (String unit : cases) {
-            String id = ids.next();
+            String id = idGenerator.next();
             draft.repacked.put(unit, id);
             Optional.ofNullable(numbers.get(unit))
                     .or(() -> Optional.ofNullable(draft.labels.get(unit)))

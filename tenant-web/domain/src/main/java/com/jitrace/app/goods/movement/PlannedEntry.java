@@ -4,7 +4,7 @@ import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.expected.ItemLists;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.recording.Recording;
+import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.chain.entry.Act;
@@ -46,7 +46,7 @@ import java.util.stream.Stream;
  */
 record PlannedEntry(
         Action action,
-        Recording.Event event,
+        EventRecorder.Event event,
         BrandShare share,
         Optional<Packing.Contents> contents,
         Optional<String> label,
@@ -62,7 +62,7 @@ record PlannedEntry(
 
     PlannedEntry(
             Action action,
-            Recording.Event event,
+            EventRecorder.Event event,
             BrandShare share,
             Optional<Packing.Contents> contents,
             Optional<String> label,
@@ -71,12 +71,12 @@ record PlannedEntry(
     }
 
     /** The entries for steps that differ only in their goods and times. */
-    static List<PlannedEntry> of(Draft draft, List<PlannedStep> alike) {
+    static List<PlannedEntry> of(MovementDraft draft, List<PlannedStep> alike) {
         return alike.getFirst().target.isEmpty() ? movements(draft, alike) : packings(draft, alike);
     }
 
     /** A unit that several steps fill moves at the time of the last. */
-    private static List<PlannedEntry> movements(Draft draft, List<PlannedStep> alike) {
+    private static List<PlannedEntry> movements(MovementDraft draft, List<PlannedStep> alike) {
         Map<String, PlannedStep> lastOfUnit = new HashMap<>();
         alike.forEach(one -> one.moved.forEach(share -> share.unit()
                 .ifPresent(unit -> lastOfUnit.merge(unit, one, (known, next) -> next.at > known.at ? next : known))));
@@ -95,7 +95,7 @@ record PlannedEntry(
                 Optional<CanonicalJson> document = Optional.ofNullable(
                                 first.documents.get(share.party().tenant()))
                         .map(StepDocument::json);
-                Recording.Event event = event(first, document);
+                EventRecorder.Event event = event(first, document);
                 if (first.action().forPartner()) {
                     entries.addAll(new PartnerEntries(draft, first.action(), event).of(share));
                 } else {
@@ -105,14 +105,14 @@ record PlannedEntry(
                             share,
                             Optional.empty(),
                             Optional.empty(),
-                            Recording.palletLeft(draft.goods, first.step.act(), share)));
+                            EventRecorder.palletLeft(draft.goods, first.step.act(), share)));
                 }
             }
         }
         return entries;
     }
 
-    private static List<PlannedEntry> packings(Draft draft, List<PlannedStep> alike) {
+    private static List<PlannedEntry> packings(MovementDraft draft, List<PlannedStep> alike) {
         PlannedStep last = Collections.max(alike, Comparator.comparingLong(one -> one.at));
         List<BrandShare> goods =
                 alike.stream().flatMap(one -> one.moved.stream()).toList();
@@ -120,7 +120,7 @@ record PlannedEntry(
         List<PlannedEntry> entries = new ArrayList<>();
         for (Packing.Contents contents : portions(BrandShare.itemsOf(goods), BrandShare.unitsOf(goods))) {
             Optional<String> label = draft.takeLabel(last.target);
-            Recording.Event event = event(last, label.map(sscc -> CanonicalJson.EMPTY.with("sscc", sscc)));
+            EventRecorder.Event event = event(last, label.map(sscc -> CanonicalJson.EMPTY.with("sscc", sscc)));
             entries.add(new PlannedEntry(last.action(), event, unit, Optional.of(contents), label, Optional.empty()));
         }
         return entries;
@@ -139,8 +139,8 @@ record PlannedEntry(
         return portions;
     }
 
-    private static Recording.Event event(PlannedStep one, Optional<CanonicalJson> document) {
-        return new Recording.Event(one.step.act(), one.step.where(), one.at, document, one.earlierDay);
+    private static EventRecorder.Event event(PlannedStep one, Optional<CanonicalJson> document) {
+        return new EventRecorder.Event(one.step.act(), one.step.where(), one.at, document, one.earlierDay);
     }
 
     /** @param lot of a release */

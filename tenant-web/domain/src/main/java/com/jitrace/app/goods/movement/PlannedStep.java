@@ -119,7 +119,7 @@ final class PlannedStep {
     }
 
     void refuse(Refusal refusal) {
-        if (refusals.size() < Ruling.REFUSALS_MAX && !refusals.contains(refusal)) {
+        if (refusals.size() < MovementRuling.REFUSALS_MAX && !refusals.contains(refusal)) {
             refusals.add(refusal);
         }
     }

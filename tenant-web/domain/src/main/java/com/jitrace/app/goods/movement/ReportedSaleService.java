@@ -3,7 +3,7 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.movement.command.ForPartner;
 import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -29,16 +29,17 @@ public class ReportedSaleService {
     }
 
     /** @param alongside runs in the brand's transaction that records it */
-    public Recorded record(IssuedItem item, PlaceInput where, LocalDate day, Consumer<Recorded.Waiting> alongside) {
+    public RecordingResult record(
+            IssuedItem item, PlaceInput where, LocalDate day, Consumer<RecordingResult.Waiting> alongside) {
         SignedIn user = unitOfWork.user();
         SignedIn forBrand = new SignedIn(
                 user.accountId(), item.brand().value(), user.displayName(), user.organisationName(), user.roles());
         SellGoods sale = SellGoods.on(Optional.of(day), Selection.Found.of(item), where, unitOfWork.now());
-        Supplier<Recorded> writer =
+        Supplier<RecordingResult> writer =
                 planner.plan(forBrand, new ForPartner(sale), Map.of()).writer();
         return unitOfWork.inDatabaseOf(item.brand(), () -> {
-            Recorded recorded = writer.get();
-            if (recorded instanceof Recorded.Waiting waiting) {
+            RecordingResult recorded = writer.get();
+            if (recorded instanceof RecordingResult.Waiting waiting) {
                 alongside.accept(waiting);
             }
             return recorded;

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.custody.WholeUnits;
+import com.jitrace.app.goods.custody.WholeUnitFinder;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.BlockedGoods;
@@ -66,7 +66,7 @@ class StepChecker {
      * cannot be predicted, because that may be possible for each sale alone.
      */
     Map<Integer, CheckedSteps> checkRequests(OrganisationId self, List<Step> sales) {
-        Draft draft = resolver.read(self, sales);
+        MovementDraft draft = resolver.read(self, sales);
         if (!draft.goods.isReliable()) {
             return Map.of();
         }
@@ -87,7 +87,7 @@ class StepChecker {
         return databases.readOnly(self, () -> readModelQueries.cursor().height());
     }
 
-    private Draft decideAll(Draft draft) {
+    private MovementDraft decideAll(MovementDraft draft) {
         StepRound round = new StepRound();
         for (PlannedStep next : draft.steps) {
             if (!joins(draft, round, next)) {
@@ -104,7 +104,7 @@ class StepChecker {
         return draft;
     }
 
-    private boolean joins(Draft draft, StepRound round, PlannedStep next) {
+    private boolean joins(MovementDraft draft, StepRound round, PlannedStep next) {
         if (!round.mayTake(next, draft)) {
             return false;
         }
@@ -113,7 +113,7 @@ class StepChecker {
     }
 
     /** Returns the entries that it has added to the draft. */
-    private List<PlannedEntry> decide(Draft draft, StepRound round) {
+    private List<PlannedEntry> decide(MovementDraft draft, StepRound round) {
         List<PlannedStep> steps = round.accepted();
         if (steps.isEmpty() || steps.getFirst().action() instanceof Action.Unpredictable) {
             return List.of();
@@ -123,7 +123,7 @@ class StepChecker {
                 .filter(PlannedStep::reportsOpenedUnits)
                 .flatMap(one -> one.namedItems.stream())
                 .toList();
-        draft.openedUnits.addAll(new WholeUnits(draft.goods, Act.SHIP, leaving).opened());
+        draft.openedUnits.addAll(new WholeUnitFinder(draft.goods, Act.SHIP, leaving).opened());
         List<PlannedEntry> entries = round.alike().stream()
                 .flatMap(alike -> PlannedEntry.of(draft, alike).stream())
                 .toList();
@@ -132,7 +132,7 @@ class StepChecker {
     }
 
     /** Replaces the ids of units by the numbers on their labels, which users know. */
-    private CheckedSteps checked(Draft draft) {
+    private CheckedSteps checked(MovementDraft draft) {
         if (draft.openedUnits.isEmpty() && draft.steps.stream().allMatch(PlannedStep::isAccepted)) {
             return new CheckedSteps(draft, List.of());
         }

@@ -18,23 +18,23 @@ import java.util.stream.Stream;
 class StepJudge {
 
     private final MovementRules rules;
-    private final StepCustody custody;
-    private final ActionChecks actions;
+    private final StepCustodyChecker stepCustodyChecker;
+    private final ActionValidator actionValidator;
 
     @Inject
-    StepJudge(MovementRules rules, StepCustody custody, ActionChecks actions) {
+    StepJudge(MovementRules rules, StepCustodyChecker stepCustodyChecker, ActionValidator actionValidator) {
         this.rules = rules;
-        this.custody = custody;
-        this.actions = actions;
+        this.stepCustodyChecker = stepCustodyChecker;
+        this.actionValidator = actionValidator;
     }
 
-    void judge(Draft draft, StepRound round, Act act) {
+    void judge(MovementDraft draft, StepRound round, Act act) {
         int checkedTogether = 0;
         for (MovementRule.Stage stage : MovementRule.Stage.values()) {
             boolean needsState = stage == MovementRule.Stage.CUSTODY || stage == MovementRule.Stage.PACKS;
             List<PlannedStep> open = round.accepted();
             if (stage == MovementRule.Stage.CUSTODY) {
-                custody.check(draft, round);
+                stepCustodyChecker.check(draft, round);
                 checkedTogether = open.size();
             }
             List<MovementRule> asked = rules.of(stage, Movement.Procedure.PLAIN, act);
@@ -52,11 +52,11 @@ class StepJudge {
                                         decide(round, together, some -> ask(draft, asked, question, some))));
             }
         }
-        actions.check(draft, round);
+        actionValidator.check(draft, round);
         // without the refused steps, the others may no longer fill their case
         while (round.accepted().size() < checkedTogether) {
             checkedTogether = round.accepted().size();
-            custody.check(draft, round);
+            stepCustodyChecker.check(draft, round);
         }
     }
 
@@ -67,17 +67,19 @@ class StepJudge {
                 .collect(Collectors.toSet());
     }
 
-    private static Ruling ask(Draft draft, List<MovementRule> asked, RuleQuestion question, List<PlannedStep> steps) {
+    private static MovementRuling ask(
+            MovementDraft draft, List<MovementRule> asked, RuleQuestion question, List<PlannedStep> steps) {
         return question.about(steps, draft.earlier).stream()
                 .flatMap(movement -> asked.stream().map(rule -> rule.judge(draft.self, movement)))
-                .reduce(Ruling.of(List.of()), Ruling::and);
+                .reduce(MovementRuling.of(List.of()), MovementRuling::and);
     }
 
     /** Asks again without the refused steps, because a rule may stop at its first kind of refusal. */
-    private static void decide(StepRound round, List<PlannedStep> steps, Function<List<PlannedStep>, Ruling> ask) {
+    private static void decide(
+            StepRound round, List<PlannedStep> steps, Function<List<PlannedStep>, MovementRuling> ask) {
         List<PlannedStep> open = steps;
         while (!open.isEmpty()) {
-            Ruling ruling = ask.apply(open);
+            MovementRuling ruling = ask.apply(open);
             if (ruling.refusals().isEmpty()) {
                 keep(round, open, ruling);
                 return;
@@ -97,7 +99,7 @@ class StepJudge {
         }
     }
 
-    private static void keep(StepRound round, List<PlannedStep> steps, Ruling ruling) {
+    private static void keep(StepRound round, List<PlannedStep> steps, MovementRuling ruling) {
         if (!ruling.documents().isEmpty()) {
             steps.forEach(one -> one.documents = ruling.documents());
         }
@@ -106,7 +108,7 @@ class StepJudge {
                         round.forEachWith(remark.goods(), (one, items) -> one.findings.add(remark.finding())));
     }
 
-    private static void refuseByItems(StepRound round, Ruling ruling, Set<PlannedStep> refused) {
+    private static void refuseByItems(StepRound round, MovementRuling ruling, Set<PlannedStep> refused) {
         for (Refusal refusal : ruling.refusals()) {
             refusal.blocked()
                     .ifPresent(blocked -> round.forEachWith(blocked.goods(), (one, items) -> {
@@ -118,7 +120,7 @@ class StepJudge {
 
     /** A refusal that names no items, like a missing authorisation, may concern only some of the products. */
     private static void refuseByProducts(
-            List<PlannedStep> steps, Function<List<PlannedStep>, Ruling> ask, Set<PlannedStep> refused) {
+            List<PlannedStep> steps, Function<List<PlannedStep>, MovementRuling> ask, Set<PlannedStep> refused) {
         Collection<List<PlannedStep>> byProducts =
                 StepRound.grouped(steps, PlannedStep::products).values();
         if (byProducts.size() == 1) {

@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.extension.EnabledPacks;
+import com.jitrace.app.extension.EnabledPackCache;
 import com.jitrace.app.extension.PackField;
-import com.jitrace.app.goods.lot.ContractLots;
-import com.jitrace.app.goods.media.SharingFiles;
+import com.jitrace.app.goods.lot.ContractLotDelivery;
+import com.jitrace.app.goods.media.MediaFileCopier;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
@@ -22,15 +22,18 @@ import java.util.Set;
 /** Gives brands what checked steps refer to, before those are written: new lots and files. Call it outside transactions. */
 @ApplicationScoped
 class StepPreparation {
-    private final ContractLots contractLots;
-    private final EnabledPacks packs;
-    private final SharingFiles sharing;
+    private final ContractLotDelivery contractLotDelivery;
+    private final EnabledPackCache enabledPackCache;
+    private final MediaFileCopier mediaFileCopier;
 
     @Inject
-    StepPreparation(ContractLots contractLots, EnabledPacks packs, SharingFiles sharing) {
-        this.contractLots = contractLots;
-        this.packs = packs;
-        this.sharing = sharing;
+    StepPreparation(
+            ContractLotDelivery contractLotDelivery,
+            EnabledPackCache enabledPackCache,
+            MediaFileCopier mediaFileCopier) {
+        this.contractLotDelivery = contractLotDelivery;
+        this.enabledPackCache = enabledPackCache;
+        this.mediaFileCopier = mediaFileCopier;
     }
 
     /** Present if a brand could not take a file. */
@@ -43,7 +46,8 @@ class StepPreparation {
                     .flatMap(StepDocument::of)
                     .ifPresent(step -> step.values().forEach((name, value) -> {
                         if (Hash.isHex(value)
-                                && packs.of(brand)
+                                && enabledPackCache
+                                        .of(brand)
                                         .field(name)
                                         .filter(PackField::isFile)
                                         .isPresent()) {
@@ -54,14 +58,14 @@ class StepPreparation {
         }
         return byBrand.entrySet().stream()
                 .flatMap(files ->
-                        sharing
+                        mediaFileCopier
                                 .handOver(checked.organisation(), files.getKey(), List.copyOf(files.getValue()))
                                 .stream())
                 .findFirst()
                 .map(key -> new Refusal("", key));
     }
 
-    /** The ids of the lots that a contract manufacturer names, by {@link Draft#lotKey}. */
+    /** The ids of the lots that a contract manufacturer names, by {@link MovementDraft#lotKey}. */
     Map<String, String> openLotsOfBrands(CheckedSteps checked) {
         Map<String, String> ids = new HashMap<>();
         Set<List<Object>> stated = new HashSet<>();
@@ -72,8 +76,8 @@ class StepPreparation {
                     && stated.add(List.of(share.products(), release))) {
                 release.lot()
                         .ifPresent(label -> ids.put(
-                                Draft.lotKey(share.products(), label),
-                                contractLots.open(
+                                MovementDraft.lotKey(share.products(), label),
+                                contractLotDelivery.open(
                                         share.party().tenant(),
                                         share.products().iterator().next(),
                                         label,

@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.custody.CustodyCheck;
-import com.jitrace.app.goods.custody.WholeUnits;
+import com.jitrace.app.goods.custody.WholeUnitFinder;
 import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.expected.ExpectedGoodsReader;
 import com.jitrace.app.goods.expected.ItemMap;
@@ -19,7 +19,7 @@ import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
@@ -50,8 +50,8 @@ class StepResolver {
     private final ExpectedGoodsReader reader;
     private final UnitLabelRepository unitLabelRepository;
     private final Clock clock;
-    private final Ids ids;
-    private final ShipmentSteps shipments;
+    private final IdGenerator idGenerator;
+    private final ShipmentPreparer shipmentPreparer;
 
     @Inject
     StepResolver(
@@ -60,20 +60,20 @@ class StepResolver {
             ExpectedGoodsReader reader,
             UnitLabelRepository unitLabelRepository,
             Clock clock,
-            Ids ids,
-            ShipmentSteps shipments) {
-        this.shipments = shipments;
+            IdGenerator idGenerator,
+            ShipmentPreparer shipmentPreparer) {
+        this.shipmentPreparer = shipmentPreparer;
         this.databases = databases;
         this.resolver = resolver;
         this.reader = reader;
         this.unitLabelRepository = unitLabelRepository;
         this.clock = clock;
-        this.ids = ids;
+        this.idGenerator = idGenerator;
     }
 
-    Draft read(OrganisationId self, List<Step> steps) {
+    MovementDraft read(OrganisationId self, List<Step> steps) {
         long now = clock.millis();
-        List<PlannedStep> planned = shipments.recognise(self, steps).stream()
+        List<PlannedStep> planned = shipmentPreparer.recognise(self, steps).stream()
                 .map(step -> named(self, step, now))
                 .toList();
         List<String> numbers = steps.stream()
@@ -92,7 +92,7 @@ class StepResolver {
         return databases.readOnly(self, () -> {
             Map<String, String> units = unitLabelRepository.units(names);
             ExpectedGoods goods = reader.read(new ExpectedGoodsReader.Wanted(items, units.values(), neighbours));
-            return new Draft(
+            return new MovementDraft(
                     self,
                     planned,
                     goods,
@@ -135,7 +135,7 @@ class StepResolver {
     }
 
     /** Finds the step's goods as the draft has them now, or refuses it. */
-    void locate(Draft draft, PlannedStep one) {
+    void locate(MovementDraft draft, PlannedStep one) {
         Map<Goods, BrandShare> units = new LinkedHashMap<>();
         for (String name : one.namedUnits) {
             resolver.unitAmong(draft.self, draft.goods, name, draft.unitId(name), one::refuse)
@@ -163,11 +163,11 @@ class StepResolver {
                 : Optional.empty();
     }
 
-    private static void open(Draft draft, PlannedStep one) {
+    private static void open(MovementDraft draft, PlannedStep one) {
         if (one.action() instanceof Action.Ship ship
                 && ship.partialCase() == ShipGoods.PartialCase.WHOLE
                 && holds(draft, one.namedItems)) {
-            WholeUnits whole = new WholeUnits(draft.goods, Act.SHIP, one.goods);
+            WholeUnitFinder whole = new WholeUnitFinder(draft.goods, Act.SHIP, one.goods);
             whole.keepAllClosed();
             one.goods = whole.divide(one.goods);
         }
@@ -187,14 +187,14 @@ class StepResolver {
         }
     }
 
-    private static boolean holds(Draft draft, List<BrandShare> shares) {
+    private static boolean holds(MovementDraft draft, List<BrandShare> shares) {
         return shares.stream()
                 .allMatch(share -> new CustodyCheck(draft.goods, share.party().id(), share.own())
                         .items(Act.SHIP, share.items(), "")
                         .isEmpty());
     }
 
-    private void findTarget(Draft draft, PlannedStep one, String name) {
+    private void findTarget(MovementDraft draft, PlannedStep one, String name) {
         boolean exists = draft.unitId(name).flatMap(draft.goods::unit).isPresent();
         Action.Pack.Target wanted = one.action() instanceof Action.Pack pack ? pack.target() : Action.Pack.Target.KNOWN;
         if (!exists && wanted != Action.Pack.Target.NEW) {
@@ -205,7 +205,7 @@ class StepResolver {
                 return;
             }
             // the number has an id already if an earlier step packs it too, or the chain has refused its packing
-            draft.createUnit(name, draft.unitId(name).orElseGet(ids::next), number.get());
+            draft.createUnit(name, draft.unitId(name).orElseGet(idGenerator::next), number.get());
         }
         one.target = draft.unitId(name).orElseThrow();
         if (one.action() instanceof Action.Pack pack) {

@@ -23,7 +23,7 @@ final class StepRound {
     private final Set<String> targets = new HashSet<>();
 
     /** Whether the step's goods can be looked up before this round is decided. */
-    boolean mayTake(PlannedStep next, Draft draft) {
+    boolean mayTake(PlannedStep next, MovementDraft draft) {
         return steps.isEmpty()
                 || (steps.getFirst().step.act() == next.step.act()
                         && next.namedUnits.stream()

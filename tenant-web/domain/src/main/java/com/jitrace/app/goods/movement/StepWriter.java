@@ -1,13 +1,13 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.despatch.DespatchBook;
+import com.jitrace.app.goods.despatch.DespatchRecorder;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.Action;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.recording.GatedParts;
-import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -28,37 +28,37 @@ import java.util.function.Supplier;
 @ApplicationScoped
 class StepWriter {
 
-    private final Recording recording;
+    private final EventRecorder eventRecorder;
     private final LotRepository lotRepository;
     private final UnitLabelRepository unitLabelRepository;
     private final StepPreparation preparation;
-    private final ShipmentSteps shipments;
+    private final ShipmentPreparer shipmentPreparer;
 
     @Inject
     StepWriter(
-            Recording recording,
+            EventRecorder eventRecorder,
             LotRepository lotRepository,
             UnitLabelRepository unitLabelRepository,
             StepPreparation preparation,
-            ShipmentSteps shipments) {
-        this.shipments = shipments;
+            ShipmentPreparer shipmentPreparer) {
+        this.shipmentPreparer = shipmentPreparer;
         this.preparation = preparation;
-        this.recording = recording;
+        this.eventRecorder = eventRecorder;
         this.lotRepository = lotRepository;
         this.unitLabelRepository = unitLabelRepository;
     }
 
     /** The work for one transaction of the user's organisation. Call this outside transactions. */
-    Supplier<Recorded> of(SignedIn who, CheckedSteps checked) {
+    Supplier<RecordingResult> of(SignedIn who, CheckedSteps checked) {
         if (!who.organisation().equals(checked.organisation())) {
             throw new IllegalArgumentException("the steps were checked for another organisation");
         } else if (checked.accepted().stream().anyMatch(step -> step.action() instanceof Action.Unpredictable)) {
             throw new IllegalArgumentException("a list with unpredictable steps can only be checked");
         }
-        Map<String, DespatchBook.Receiver> advised = shipments.addressees(checked.entries());
+        Map<String, DespatchRecorder.Receiver> advised = shipmentPreparer.addressees(checked.entries());
         Optional<Refusal> withoutFile = preparation.handOverFiles(checked);
         if (withoutFile.isPresent()) {
-            return () -> new Recorded.NotRecorded(List.of(withoutFile.get()));
+            return () -> new RecordingResult.NotRecorded(List.of(withoutFile.get()));
         }
         Map<String, String> opened = preparation.openLotsOfBrands(checked);
         return () -> write(who, checked, advised, new HashMap<>(opened));
@@ -68,16 +68,17 @@ class StepWriter {
      * The same for small sales of several users of one organisation, with a decision for each row. It leaves out a sale whose file cannot be handed
      * over.
      */
-    Supplier<Map<Integer, Recorded.Waiting>> ofSales(Map<Integer, CheckedSteps> byRow, IntFunction<SignedIn> user) {
+    Supplier<Map<Integer, RecordingResult.Waiting>> ofSales(
+            Map<Integer, CheckedSteps> byRow, IntFunction<SignedIn> user) {
         List<Map.Entry<Integer, CheckedSteps>> sales = byRow.entrySet().stream()
                 .filter(sale -> preparation.handOverFiles(sale.getValue()).isEmpty())
                 .toList();
         return () -> {
-            List<Recorded.Waiting> sent = recording.sendAll(sales.stream()
+            List<RecordingResult.Waiting> sent = eventRecorder.sendAll(sales.stream()
                     .map(sale -> Map.entry(
                             user.apply(sale.getKey()), entries(sale.getValue().entries(), new HashMap<>())))
                     .toList());
-            Map<Integer, Recorded.Waiting> written = new TreeMap<>();
+            Map<Integer, RecordingResult.Waiting> written = new TreeMap<>();
             for (int i = 0; i < sales.size(); i++) {
                 written.put(
                         sales.get(i).getKey(),
@@ -87,10 +88,10 @@ class StepWriter {
         };
     }
 
-    private Recorded write(
+    private RecordingResult write(
             SignedIn who,
             CheckedSteps checked,
-            Map<String, DespatchBook.Receiver> advised,
+            Map<String, DespatchRecorder.Receiver> advised,
             Map<String, String> lotIds) {
         List<BrandShare> received = checked.entries().stream()
                 .filter(entry -> entry.action() instanceof Action.Receive
@@ -98,8 +99,8 @@ class StepWriter {
                 .map(PlannedEntry::share)
                 .toList();
         // a gate may have been opened since the check
-        if (!received.isEmpty() && recording.isForGate(Act.RECEIVE, received)) {
-            return new Recorded.NotRecorded(List.of(new Refusal("", GatedParts.ONLY_AT_GATE)));
+        if (!received.isEmpty() && eventRecorder.isForGate(Act.RECEIVE, received)) {
+            return new RecordingResult.NotRecorded(List.of(new Refusal("", GatedParts.ONLY_AT_GATE)));
         }
         Map<String, String> numbers = new HashMap<>();
         checked.entries()
@@ -110,13 +111,14 @@ class StepWriter {
         for (List<PlannedEntry> ofOneAct : byAct(checked.entries())) {
             rows.addAll(send(who, ofOneAct, advised, lotIds));
         }
-        Optional<Recorded.Unit> unit = checked.entries().reversed().stream()
+        Optional<RecordingResult.Unit> unit = checked.entries().reversed().stream()
                 .filter(entry -> entry.contents().isPresent()
                         && entry.record() == entry.event().act())
                 .findFirst()
                 .flatMap(entry -> entry.share().unit())
-                .map(id -> new Recorded.Unit(id, unitLabelRepository.sscc(id).orElse(id)));
-        return new Recorded.Waiting(rows, checked.items(), unit, List.of(), checked.findings());
+                .map(id -> new RecordingResult.Unit(
+                        id, unitLabelRepository.sscc(id).orElse(id)));
+        return new RecordingResult.Waiting(rows, checked.items(), unit, List.of(), checked.findings());
     }
 
     /** A record has one act, so that it can be listed and corrected as that. */
@@ -134,17 +136,18 @@ class StepWriter {
     private List<Long> send(
             SignedIn who,
             List<PlannedEntry> planned,
-            Map<String, DespatchBook.Receiver> advised,
+            Map<String, DespatchRecorder.Receiver> advised,
             Map<String, String> lotIds) {
-        if (!(entries(planned, lotIds).send(who) instanceof Recorded.Waiting waiting)) {
+        if (!(entries(planned, lotIds).send(who) instanceof RecordingResult.Waiting waiting)) {
             throw new IllegalStateException("the read model has lost an authorisation since the steps were checked");
         }
-        shipments.write(planned, waiting, advised);
+        shipmentPreparer.write(planned, waiting, advised);
         return waiting.outboxIds();
     }
 
-    private Recording.Entries entries(List<PlannedEntry> planned, Map<String, String> lotIds) {
-        Recording.Entries entries = recording.begin(planned.getFirst().record().written());
+    private EventRecorder.Entries entries(List<PlannedEntry> planned, Map<String, String> lotIds) {
+        EventRecorder.Entries entries =
+                eventRecorder.begin(planned.getFirst().record().written());
 
         for (PlannedEntry entry : planned) {
             BrandShare share = entry.share();
@@ -162,7 +165,7 @@ class StepWriter {
             return Optional.empty();
         }
         Set<String> product = entry.share().products();
-        String key = Draft.lotKey(product, label.get());
+        String key = MovementDraft.lotKey(product, label.get());
         LotRepository.Named lot = lotIds.containsKey(key)
                 ? new LotRepository.Named(lotIds.get(key), Optional.empty())
                 : lotRepository.named(product.iterator().next(), label.get());

@@ -69,7 +69,7 @@ class TagRangeRepository {
     }
 
     /** In the order of the ids. */
-    List<TaggingItems.TagRange> findAll(List<String> ids) {
+    List<NfcTagService.TagRange> findAll(List<String> ids) {
         return where(SqlList.inOrder("id", ids));
     }
 
@@ -88,14 +88,14 @@ class TagRangeRepository {
                 .execute(session);
     }
 
-    private List<TaggingItems.TagRange> where(Sql condition) {
+    private List<NfcTagService.TagRange> where(Sql condition) {
         return Sql.of(
                         "SELECT id, ref, first_index, last_index, created_at, withdrawn_at, (SELECT COUNT(*) FROM tag_tap t WHERE t.ref = r.ref"
                                 + " AND t.item_index BETWEEN r.first_index AND r.last_index AND t.chips <> '') AS tapped FROM tag_range r WHERE ?",
                         condition)
                 .list(
                         session,
-                        row -> new TaggingItems.TagRange(
+                        row -> new NfcTagService.TagRange(
                                 row.getString("id"),
                                 items(row),
                                 row.getLong("created_at"),

@@ -3,7 +3,7 @@ package com.jitrace.app.goods.packing;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.fileimport.ReleaseColumns;
-import com.jitrace.app.goods.fileimport.StatedGoods;
+import com.jitrace.app.goods.fileimport.StatedGoodsValidator;
 import com.jitrace.app.goods.lot.DayColumns;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.unit.Sscc;
@@ -11,10 +11,10 @@ import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.RowStatus;
 import com.jitrace.app.text.Sentence;
 import java.util.HashMap;
@@ -34,14 +34,20 @@ final class LineFile {
     private static final String STATUS = "status";
     static final List<FileField> FIELDS = Stream.concat(
                     Stream.of(
-                            FileField.of(CODE, Header.CODE, Header.SERIAL, Header.CHILD, Header.LINK, Header.OTHER_CODE)
+                            FileField.of(
+                                            CODE,
+                                            ColumnHeader.CODE,
+                                            ColumnHeader.SERIAL,
+                                            ColumnHeader.CHILD,
+                                            ColumnHeader.LINK,
+                                            ColumnHeader.OTHER_CODE)
                                     .required(),
-                            FileField.of(CASE, Header.CASE, Header.PARENT, Header.SSCC)
+                            FileField.of(CASE, ColumnHeader.CASE, ColumnHeader.PARENT, ColumnHeader.SSCC)
                                     .required(),
-                            FileField.of(PALLET, Header.PALLET),
-                            FileField.of(ReleaseColumns.LOT, Header.LOT),
-                            FileField.of(STATUS, Header.STATUS, Header.REJECTED),
-                            StatedGoods.GTIN),
+                            FileField.of(PALLET, ColumnHeader.PALLET),
+                            FileField.of(ReleaseColumns.LOT, ColumnHeader.LOT),
+                            FileField.of(STATUS, ColumnHeader.STATUS, ColumnHeader.REJECTED),
+                            StatedGoodsValidator.GTIN),
                     DayColumns.FIELDS.stream())
             .toList();
 
@@ -66,9 +72,9 @@ final class LineFile {
     }
 
     List<PackedItem> items() {
-        check.askAbout(Header.SERIAL, Header.SSCC, Header.LOT, Header.EXPIRES);
-        boolean pairs =
-                !Header.CASE.test(check.file().header(CASE)) && !check.file().has(PALLET);
+        check.askAbout(ColumnHeader.SERIAL, ColumnHeader.SSCC, ColumnHeader.LOT, ColumnHeader.EXPIRES);
+        boolean pairs = !ColumnHeader.CASE.test(check.file().header(CASE))
+                && !check.file().has(PALLET);
         Map<Boolean, List<FieldRow>> rows =
                 check.wholeRows().stream().collect(Collectors.partitioningBy(row -> pairs && isCase(row.text(CODE))));
         rows.getOrDefault(true, List.of()).forEach(this::readCase);

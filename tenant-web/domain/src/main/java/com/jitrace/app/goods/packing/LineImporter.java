@@ -4,11 +4,11 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.fileimport.ReleaseColumns;
-import com.jitrace.app.goods.fileimport.StatedGoods;
-import com.jitrace.app.goods.fileimport.StatedLots;
+import com.jitrace.app.goods.fileimport.StatedGoodsValidator;
+import com.jitrace.app.goods.fileimport.StatedLotValidator;
 import com.jitrace.app.goods.fileimport.StepReport;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
@@ -22,10 +22,10 @@ import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -46,8 +46,8 @@ public class LineImporter implements Importer {
     static final int ROWS_MAX = 100_000;
 
     private final UnitOfWork unitOfWork;
-    private final CheckingPackings checking;
-    private final RecordingMovements movements;
+    private final PackingRuleChecker packingRuleChecker;
+    private final MovementService movementService;
     private final LotRepository lotRepository;
     private final UnitLabelRepository unitLabelRepository;
     private final PackingFileRepository packingFileRepository;
@@ -55,14 +55,14 @@ public class LineImporter implements Importer {
     @Inject
     LineImporter(
             UnitOfWork unitOfWork,
-            CheckingPackings checking,
-            RecordingMovements movements,
+            PackingRuleChecker packingRuleChecker,
+            MovementService movementService,
             LotRepository lotRepository,
             UnitLabelRepository unitLabelRepository,
             PackingFileRepository packingFileRepository) {
         this.unitOfWork = unitOfWork;
-        this.checking = checking;
-        this.movements = movements;
+        this.packingRuleChecker = packingRuleChecker;
+        this.movementService = movementService;
         this.lotRepository = lotRepository;
         this.unitLabelRepository = unitLabelRepository;
         this.packingFileRepository = packingFileRepository;
@@ -79,7 +79,7 @@ public class LineImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return TableKind.of(ROWS_MAX, LineFile.FIELDS).read(bytes);
     }
 
@@ -94,48 +94,48 @@ public class LineImporter implements Importer {
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTable {
+    public Writer check(FileCheck check) throws UnreadableTableException {
         List<PackedItem> items = new LineFile(
                         check,
-                        checking.read(check.file()
+                        packingRuleChecker.read(check.file()
                                 .rows()
                                 .map(row -> row.text(LineFile.CODE))
                                 .toList()))
                 .items();
         if (items.isEmpty() && check.isGood()) {
-            throw new UnreadableTable("movements.nothing");
+            throw new UnreadableTableException("movements.nothing");
         }
         Set<String> cases = items.stream().map(item -> item.inCase().value()).collect(Collectors.toSet());
         Map<String, String> before = unitOfWork.inTransaction(() -> unitLabelRepository.units(cases));
         Map<Code, IssuedItem> own =
-                checking.ownItems(items.stream().map(PackedItem::code).toList());
-        StatedLots stated = new StatedLots(unitOfWork, lotRepository);
+                packingRuleChecker.ownItems(items.stream().map(PackedItem::code).toList());
+        StatedLotValidator stated = new StatedLotValidator(unitOfWork, lotRepository);
         items.forEach(item -> Optional.ofNullable(own.get(item.code()))
                 .flatMap(issued -> stated.add(issued.productId(), item.release()))
                 .ifPresent(fault -> check.fault(fault.inLine(item.line()))));
         items.forEach(item -> Optional.ofNullable(own.get(item.code()))
-                .flatMap(issued -> StatedGoods.otherGtin(
+                .flatMap(issued -> StatedGoodsValidator.otherGtin(
                         check.file().row(check.file().table().row(item.line())), issued))
                 .ifPresent(check::fault));
-        CheckingPackings.Plan plan = checking.ofItems(
+        PackingRuleChecker.Plan plan = packingRuleChecker.ofItems(
                 items.stream().filter(item -> !check.hasFault(item.line())).toList(),
                 own,
                 PlaceOption.in(check.options()));
         report(items, plan, check);
         check.setFact(CASES, cases.size());
-        return run -> movements.record(
+        return run -> movementService.record(
                 plan.steps(),
                 write -> run.whole(() -> {
                     Optional<String> taken = takenMeanwhile(cases, before);
                     if (taken.isPresent()) {
-                        return ListOutcome.NotStored.of(LineFile.CASE, "line.number-in-use", taken.get());
+                        return SaveResult.NotStored.of(LineFile.CASE, "line.number-in-use", taken.get());
                     }
                     stated.store();
                     return StepReport.outcome(write.get());
                 }));
     }
 
-    private static void report(List<PackedItem> items, CheckingPackings.Plan plan, FileCheck check) {
+    private static void report(List<PackedItem> items, PackingRuleChecker.Plan plan, FileCheck check) {
         plan.refusals()
                 .forEach((line, refusal) ->
                         check.fault(FieldFault.worded(fieldOf(refusal), refusal.publicCode(), refusal::sentence)

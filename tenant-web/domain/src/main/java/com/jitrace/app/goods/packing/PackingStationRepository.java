@@ -26,15 +26,15 @@ class PackingStationRepository {
         this.session = session;
     }
 
-    Optional<Station> lock(String account) {
+    Optional<PackingStation> lock(String account) {
         return Sql.of("SELECT * FROM packing_station WHERE account_id = ? FOR UPDATE", account)
                 .list(session, PackingStationRepository::station)
                 .stream()
                 .findFirst();
     }
 
-    void store(String account, Station station, long now) {
-        Station.Setup setup = station.setup();
+    void store(String account, PackingStation station, long now) {
+        PackingStation.Setup setup = station.setup();
         Sql.of(
                         "REPLACE INTO packing_station (account_id, items_per_case, cases_per_pallet, numbered, lot, region, city, awaits, items, made_on, expires_on, best_before, cases, closed, changed_at) VALUES (?)",
                         List.of(
@@ -60,15 +60,15 @@ class PackingStationRepository {
         Sql.of("DELETE FROM packing_station WHERE account_id = ?", account).execute(session);
     }
 
-    private static Station station(ResultSet row) throws SQLException {
-        return new Station(
-                new Station.Setup(
+    private static PackingStation station(ResultSet row) throws SQLException {
+        return new PackingStation(
+                new PackingStation.Setup(
                         row.getInt("items_per_case"),
                         row.getInt("cases_per_pallet"),
                         row.getBoolean("numbered"),
                         row.getString("lot"),
                         PlaceInput.read(row.getString("region"), row.getString("city"))),
-                Station.Awaited.valueOf(row.getString("awaits")),
+                PackingStation.Awaited.valueOf(row.getString("awaits")),
                 split(row.getString("items"), Code::new),
                 LotDays.of(row.getString("made_on"), row.getString("expires_on"), row.getString("best_before")),
                 split(row.getString("cases"), UnitNumber::new),

@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.printing;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.label.LabelProof;
-import com.jitrace.app.goods.label.ProofingLabels;
+import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -14,16 +14,16 @@ import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Translated;
 import com.jitrace.app.text.WrittenNumber;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -46,31 +46,32 @@ public class CodeOrderImporter implements Importer {
     private static final List<FileField> FIELDS = List.of(
             FileField.of(
                             PRODUCT,
-                            Translated.of("print.gtin-or-sku"),
-                            List.of(Header.GTIN, Header.SKU, Header.ARTICLE_NUMBER))
+                            BilingualText.of("print.gtin-or-sku"),
+                            List.of(ColumnHeader.GTIN, ColumnHeader.SKU, ColumnHeader.ARTICLE_NUMBER))
                     .exportedAs("print.gtin-or-sku")
                     .required(),
-            FileField.of(QUANTITY, Header.QUANTITY, Header.MOVED_QUANTITY).required(),
-            FileField.of(LOT, Header.LOT));
+            FileField.of(QUANTITY, ColumnHeader.QUANTITY, ColumnHeader.MOVED_QUANTITY)
+                    .required(),
+            FileField.of(LOT, ColumnHeader.LOT));
 
     private final CurrentUser user;
-    private final Catalogue catalogue;
-    private final ProofingLabels proofing;
-    private final OrderingCodes codes;
-    private final OrderingTogether ordering;
+    private final ProductCatalogue productCatalogue;
+    private final LabelProofService labelProofService;
+    private final CodeOrderService codeOrderService;
+    private final JointCodeOrderService jointCodeOrderService;
 
     @Inject
     CodeOrderImporter(
             CurrentUser user,
-            Catalogue catalogue,
-            ProofingLabels proofing,
-            OrderingCodes codes,
-            OrderingTogether ordering) {
+            ProductCatalogue productCatalogue,
+            LabelProofService labelProofService,
+            CodeOrderService codeOrderService,
+            JointCodeOrderService jointCodeOrderService) {
         this.user = user;
-        this.catalogue = catalogue;
-        this.proofing = proofing;
-        this.codes = codes;
-        this.ordering = ordering;
+        this.productCatalogue = productCatalogue;
+        this.labelProofService = labelProofService;
+        this.codeOrderService = codeOrderService;
+        this.jointCodeOrderService = jointCodeOrderService;
     }
 
     /** @param format of the labels, or "" for codes alone; the others are as in a {@link PrintRequest} */
@@ -96,7 +97,7 @@ public class CodeOrderImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
     }
 
@@ -110,17 +111,20 @@ public class CodeOrderImporter implements Importer {
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTable {
+    public Writer check(FileCheck check) throws UnreadableTableException {
         ImportOptions options = check.options();
-        Optional<OrderingTogether.LabelChoice> labels = options.text("format").isEmpty()
-                ? Optional.empty()
-                : Optional.of(ordering.choose(options.text("format"), options.text("design"), options.text("printer")));
-        check.askAbout(Header.LOT, Header.EXPIRES, Header.SERIAL);
-        List<OrderingTogether.OrderLine> lines = check.wholeRows().stream()
+        Optional<JointCodeOrderService.LabelChoice> labels =
+                options.text("format").isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(jointCodeOrderService.choose(
+                                options.text("format"), options.text("design"), options.text("printer")));
+        check.askAbout(ColumnHeader.LOT, ColumnHeader.EXPIRES, ColumnHeader.SERIAL);
+        List<JointCodeOrderService.OrderLine> lines = check.wholeRows().stream()
                 .flatMap(row -> line(row, labels, check).stream())
                 .toList();
-        long count = lines.stream().mapToLong(OrderingTogether.OrderLine::count).sum();
-        long left = codes.left();
+        long count =
+                lines.stream().mapToLong(JointCodeOrderService.OrderLine::count).sum();
+        long left = codeOrderService.left();
         if (count > left) {
             check.fault(FieldFault.of(QUANTITY, "order.licence", left));
         } else if (lines.isEmpty() && check.isGood()) {
@@ -129,11 +133,11 @@ public class CodeOrderImporter implements Importer {
         check.note(Sentence.of("print.order-sum", count, left));
         labels.ifPresent(
                 choice -> check.note(Sentence.of("print.order-labels", choice.printerName(), choice.format())));
-        return run -> ordering.order(lines, labels, run);
+        return run -> jointCodeOrderService.order(lines, labels, run);
     }
 
-    private Optional<OrderingTogether.OrderLine> line(
-            FieldRow row, Optional<OrderingTogether.LabelChoice> labels, FileCheck check) {
+    private Optional<JointCodeOrderService.OrderLine> line(
+            FieldRow row, Optional<JointCodeOrderService.LabelChoice> labels, FileCheck check) {
         int count = row.text(QUANTITY).isEmpty()
                 ? 0
                 : WrittenNumber.count(row.text(QUANTITY)).orElse(-1);
@@ -142,15 +146,15 @@ public class CodeOrderImporter implements Importer {
             check.noteOnce(Sentence.of("print.row-skipped", row.line()));
             return Optional.empty();
         }
-        int countMax = labels.map(choice -> choice.format().labelsMax).orElse(OrderingCodes.CODES_MAX);
+        int countMax = labels.map(choice -> choice.format().labelsMax).orElse(CodeOrderService.CODES_MAX);
         if (count < 0 || count > countMax) {
             check.fault(row.fault(QUANTITY, "order.count", countMax));
         }
         String lot = LotRepository.tidy(row.text(LOT));
         return product(row, check)
                 .map(product -> {
-                    String preview = labels.map(
-                                    choice -> preview(proofing.ofProduct(choice.design(), product, lot), row, check))
+                    String preview = labels.map(choice ->
+                                    preview(labelProofService.ofProduct(choice.design(), product, lot), row, check))
                             .orElse("");
                     check.row(
                             row.line(),
@@ -158,15 +162,16 @@ public class CodeOrderImporter implements Importer {
                             () -> RowChange.of(product.name())
                                     .with(QUANTITY, String.valueOf(count))
                                     .with(LOT, lot));
-                    return new OrderingTogether.OrderLine(row.line(), product, count, lot, preview);
+                    return new JointCodeOrderService.OrderLine(row.line(), product, count, lot, preview);
                 })
                 .filter(line -> !check.hasFault(line.line()));
     }
 
     private Optional<Product> product(FieldRow row, FileCheck check) {
         OrganisationId brand = user.required().organisation();
-        Optional<Product> product =
-                catalogue.withGtin(brand, row.text(PRODUCT)).or(() -> catalogue.withSku(brand, row.text(PRODUCT)));
+        Optional<Product> product = productCatalogue
+                .withGtin(brand, row.text(PRODUCT))
+                .or(() -> productCatalogue.withSku(brand, row.text(PRODUCT)));
         if (product.isEmpty()) {
             check.fault(row.fault(PRODUCT, "print.product-unknown", row.text(PRODUCT)));
         } else if (product.get().isWithdrawn()) {

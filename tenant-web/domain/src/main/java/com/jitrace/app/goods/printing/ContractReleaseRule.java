@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.printing;
 
-import com.jitrace.app.goods.movement.FreshReads;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.movement.StaleRefusalChecker;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
@@ -25,14 +25,17 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class ContractReleaseRule implements MovementRule {
 
-    private final FreshReads reads;
-    private final CodeStates states;
+    private final StaleRefusalChecker staleRefusalChecker;
+    private final CodeStateSorter codeStateSorter;
     private final PrintOrderQueries printOrderQueries;
 
     @Inject
-    ContractReleaseRule(FreshReads reads, CodeStates states, PrintOrderQueries printOrderQueries) {
-        this.reads = reads;
-        this.states = states;
+    ContractReleaseRule(
+            StaleRefusalChecker staleRefusalChecker,
+            CodeStateSorter codeStateSorter,
+            PrintOrderQueries printOrderQueries) {
+        this.staleRefusalChecker = staleRefusalChecker;
+        this.codeStateSorter = codeStateSorter;
         this.printOrderQueries = printOrderQueries;
     }
 
@@ -51,7 +54,7 @@ class ContractReleaseRule implements MovementRule {
         return BlockedGoods.refusals(movement.shares().stream()
                 .filter(share -> !share.own())
                 .flatMap(share ->
-                        reads
+                        staleRefusalChecker
                                 .confirmed(
                                         share.party().tenant(),
                                         () -> blocked(share, movement.input().scanned()))
@@ -80,7 +83,7 @@ class ContractReleaseRule implements MovementRule {
         return Pieces.of(items.items().stream()
                         .flatMap(batch -> {
                             List<Run.Span> spans = Run.Span.of(batch);
-                            return states
+                            return codeStateSorter
                                     .having(
                                             batch.batch(),
                                             new Run.Span(

@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -16,26 +16,27 @@ import java.util.Set;
 @ApplicationScoped
 class PrintNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying, Organisations organisations) {
-        return new Notifier("print-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator, OrganisationDirectory organisationDirectory) {
+        return new Notifier("print-notifications", notificationCreator)
                 .on(
                         PrintOrderChanged.TYPE,
                         PrintOrderChanged.class,
-                        change -> otherSide(change, organisations)
+                        change -> otherSide(change, organisationDirectory)
                                 .get(
                                         "print." + change.state().name().toLowerCase(Locale.ROOT),
                                         change.batch(),
                                         "/console/printing.xhtml?id=" + change.order()));
     }
 
-    private static Addressees otherSide(PrintOrderChanged change, Organisations organisations) {
+    private static NotificationRecipients otherSide(
+            PrintOrderChanged change, OrganisationDirectory organisationDirectory) {
         if (change.state() == PrintOrder.PrintState.DOWNLOADED || change.state() == PrintOrder.PrintState.REPORTED) {
-            return Addressees.roles(Role.BRAND_ADMIN);
+            return NotificationRecipients.roles(Role.BRAND_ADMIN);
         }
-        return new Addressees.InOrganisations(
-                organisations.partyById(change.printer()).stream()
+        return new NotificationRecipients.InOrganisations(
+                organisationDirectory.partyById(change.printer()).stream()
                         .map(Party::organisation)
-                        .filter(printer -> !organisations.hasEnded(printer))
+                        .filter(printer -> !organisationDirectory.hasEnded(printer))
                         .toList(),
                 Set.of(Role.DISTRIBUTOR, Role.SUPPLIER));
     }

@@ -7,7 +7,7 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.listing.SqlList;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -105,11 +105,11 @@ class PrintOrderQueries {
     }
 
     /** The partners to which an order can go, by name. */
-    List<Partners.Addressee> printers() {
+    List<PartnerLookup.Addressee> printers() {
         return Sql.of(
                         "SELECT party_id, name FROM partner WHERE party_id IN (?) ORDER BY name",
                         ReadModelQueries.authorisedParties(clock.millis()))
-                .list(session, row -> new Partners.Addressee(row.getString("party_id"), row.getString("name")));
+                .list(session, row -> new PartnerLookup.Addressee(row.getString("party_id"), row.getString("name")));
     }
 
     List<Pieces> downloadedItems(Set<String> refs, String partyId) {

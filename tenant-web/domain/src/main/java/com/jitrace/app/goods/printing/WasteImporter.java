@@ -7,19 +7,19 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
-import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.RowStatus;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import com.jitrace.app.text.WrittenNumber;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -45,23 +45,23 @@ public class WasteImporter implements Importer {
     private static final List<FileField> FIELDS = List.of(
             FileField.of(
                             LABEL,
-                            Header.CODE,
-                            Header.SERIAL,
-                            Header.LINK,
-                            Header.LABEL_NUMBER,
-                            Header.FIRST,
-                            Header.OTHER_CODE)
+                            ColumnHeader.CODE,
+                            ColumnHeader.SERIAL,
+                            ColumnHeader.LINK,
+                            ColumnHeader.LABEL_NUMBER,
+                            ColumnHeader.FIRST,
+                            ColumnHeader.OTHER_CODE)
                     .required(),
-            FileField.of(LAST, Header.LAST),
-            FileField.of(STATUS, Header.STATUS, Header.REJECTED));
+            FileField.of(LAST, ColumnHeader.LAST),
+            FileField.of(STATUS, ColumnHeader.STATUS, ColumnHeader.REJECTED));
 
-    private final PrintOrderBook book;
-    private final ReportingPrints reporting;
+    private final PrintOrderAccess printOrderAccess;
+    private final PrintReportService printReportService;
 
     @Inject
-    WasteImporter(PrintOrderBook book, ReportingPrints reporting) {
-        this.book = book;
-        this.reporting = reporting;
+    WasteImporter(PrintOrderAccess printOrderAccess, PrintReportService printReportService) {
+        this.printOrderAccess = printOrderAccess;
+        this.printReportService = printReportService;
     }
 
     /** @param printed the number of good labels */
@@ -80,7 +80,7 @@ public class WasteImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
     }
 
@@ -96,26 +96,26 @@ public class WasteImporter implements Importer {
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTable {
-        PrintOrder order = book.find(check.options().text(ORDER))
-                .filter(reporting::takesReport)
-                .orElseThrow(() -> new UnreadableTable("print.no-report"));
-        Function<Code, OptionalInt> codes = book.at(order.brand(), () -> reporting.codesOf(order));
+    public Writer check(FileCheck check) throws UnreadableTableException {
+        PrintOrder order = printOrderAccess
+                .find(check.options().text(ORDER))
+                .filter(printReportService::takesReport)
+                .orElseThrow(() -> new UnreadableTableException("print.no-report"));
+        Function<Code, OptionalInt> codes = printOrderAccess.at(order.brand(), () -> printReportService.codesOf(order));
         int printed = WrittenNumber.count(check.options().text(PRINTED)).orElse(0);
         List<String> ranges = ranges(wasted(check, order, codes));
         if (ranges.size() > WasteList.ENTRIES_MAX) {
-            throw new UnreadableTable("print.too-many-entries", WasteList.ENTRIES_MAX);
+            throw new UnreadableTableException("print.too-many-entries", WasteList.ENTRIES_MAX);
         }
         if (check.isGood()) {
             WasteList.read(ranges, order, codes).faults(order, printed).forEach(check::fault);
         }
         // the order is in its brand's database, so the report cannot share a transaction with a printer's file
-        return run -> switch (reporting.report(order.id(), printed, ranges)) {
-            case PrintOutcome.Done<PrintOrder> done ->
-                new ListOutcome.Stored(
-                        List.of(order.id()), done.value().wasted().count(), 0, List.of());
-            case PrintOutcome.Refused<PrintOrder> refused -> new ListOutcome.NotStored(refused.faults());
-            case PrintOutcome.Unknown<PrintOrder> unknown -> ListOutcome.NotStored.of("", "print.no-report");
+        return run -> switch (printReportService.report(order.id(), printed, ranges)) {
+            case PrintResult.Done<PrintOrder> done ->
+                new SaveResult.Stored(List.of(order.id()), done.value().wasted().count(), 0, List.of());
+            case PrintResult.Refused<PrintOrder> refused -> new SaveResult.NotStored(refused.faults());
+            case PrintResult.Unknown<PrintOrder> unknown -> SaveResult.NotStored.of("", "print.no-report");
         };
     }
 
@@ -137,10 +137,10 @@ public class WasteImporter implements Importer {
                                 check.row(
                                         row.line(),
                                         status == RowStatus.BAD ? RowEffect.ADD : RowEffect.KEEP,
-                                        () -> RowChange.of(Translated.by(language -> labels.in(Texts.in(language))))
+                                        () -> RowChange.of(BilingualText.by(language -> labels.in(Texts.in(language))))
                                                 .with(
                                                         STATUS,
-                                                        Translated.of(
+                                                        BilingualText.of(
                                                                 status == RowStatus.BAD
                                                                         ? "print.wasted"
                                                                         : "print.good")));
@@ -153,7 +153,7 @@ public class WasteImporter implements Importer {
     private static String number(String cell) {
         return WrittenNumber.count(cell)
                 .map(String::valueOf)
-                .orElseGet(() -> WasteList.withoutThousands(Spelling.plain(cell)));
+                .orElseGet(() -> WasteList.withoutThousands(SpellingNormaliser.plain(cell)));
     }
 
     /** As labels count them, from 1. */

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.ItemNumbers;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ record WasteList(Pieces items, List<String> unknown) {
     /** A line has one scanned code, or numbers and ranges as labels count them. */
     static List<String> entries(List<String> lines) {
         return lines.stream()
-                .map(line -> Spelling.plain(line).replace('\t', ' ').strip())
+                .map(line -> SpellingNormaliser.plain(line).replace('\t', ' ').strip())
                 .flatMap(line -> ONLY_NUMBERS.matcher(line).matches()
                         ? Stream.of(line.replace(" -", "-").replace("- ", "-").split("[ ,;、]", -1))
                         : Stream.of(line))

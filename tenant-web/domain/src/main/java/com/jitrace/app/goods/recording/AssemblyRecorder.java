@@ -2,7 +2,7 @@ package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.LotRepository;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -101,12 +101,12 @@ public class AssemblyRecorder {
         }
     }
 
-    private final Recording recording;
+    private final EventRecorder eventRecorder;
     private final LotRepository lotRepository;
 
     @Inject
-    AssemblyRecorder(Recording recording, LotRepository lotRepository) {
-        this.recording = recording;
+    AssemblyRecorder(EventRecorder eventRecorder, LotRepository lotRepository) {
+        this.eventRecorder = eventRecorder;
         this.lotRepository = lotRepository;
     }
 
@@ -115,7 +115,7 @@ public class AssemblyRecorder {
      *
      * @param item the share that names the item
      */
-    public Recorded build(SignedIn who, Act act, Optional<PlaceInput> where, BrandShare item, Work work) {
+    public RecordingResult build(SignedIn who, Act act, Optional<PlaceInput> where, BrandShare item, Work work) {
         BrandShare share = new BrandShare(
                 item.party(),
                 item.own(),
@@ -129,7 +129,7 @@ public class AssemblyRecorder {
                         .sorted(Comparator.comparing(Amount::lot))
                         .map(some -> new Building.Quantity(some.lot(), some.quantity()))
                         .toList());
-        return recording.write(who, recording.now(act, where), List.of(share), (one, details) -> {
+        return eventRecorder.write(who, eventRecorder.now(act, where), List.of(share), (one, details) -> {
             work.alongside().run();
             Statement built =
                     act == Act.ASSEMBLE ? new Assemble(name, parts, details) : new Disassemble(name, parts, details);
@@ -139,27 +139,27 @@ public class AssemblyRecorder {
         });
     }
 
-    public Recorded scrap(SignedIn who, Optional<PlaceInput> where, List<BrandShare> items) {
-        return recording.write(
+    public RecordingResult scrap(SignedIn who, Optional<PlaceInput> where, List<BrandShare> items) {
+        return eventRecorder.write(
                 who,
-                recording.now(Act.DESTROY, where),
+                eventRecorder.now(Act.DESTROY, where),
                 items,
                 (share, details) -> List.of(new Destroy(share.goods(), details)));
     }
 
     /** @param lot its id on the chain */
-    public Recorded count(SignedIn who, Optional<PlaceInput> where, BrandShare pieces, String lot, Flow flow) {
-        return recording.write(
+    public RecordingResult count(SignedIn who, Optional<PlaceInput> where, BrandShare pieces, String lot, Flow flow) {
+        return eventRecorder.write(
                 who,
-                recording.now(Act.STOCK, where),
+                eventRecorder.now(Act.STOCK, where),
                 List.of(pieces),
                 (share, details) -> List.of(stock(lot, flow, details)));
     }
 
     /** The same for a lot of the share's one product, by its printed label; a label that is not known yet opens a new lot. */
-    public Recorded countLabelled(
+    public RecordingResult countLabelled(
             SignedIn who, Optional<PlaceInput> where, BrandShare pieces, String label, Flow flow) {
-        return recording.write(who, recording.now(Act.STOCK, where), List.of(pieces), (share, details) -> {
+        return eventRecorder.write(who, eventRecorder.now(Act.STOCK, where), List.of(pieces), (share, details) -> {
             LotRepository.Named named =
                     lotRepository.named(share.products().iterator().next(), label);
             List<Statement> all = new ArrayList<>();

@@ -2,9 +2,9 @@ package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.sync.document.Commitments;
-import com.jitrace.app.sync.document.Opening;
-import com.jitrace.app.sync.document.OpeningRepository;
+import com.jitrace.app.sync.document.CommitmentFactory;
+import com.jitrace.app.sync.document.CommitmentOpening;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -24,21 +24,24 @@ import java.util.Optional;
 class DetailsFactory {
 
     private final AuthorisationChoice authorisations;
-    private final Commitments commitments;
-    private final OpeningRepository openingRepository;
+    private final CommitmentFactory commitmentFactory;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
 
     @Inject
-    DetailsFactory(AuthorisationChoice authorisations, Commitments commitments, OpeningRepository openingRepository) {
+    DetailsFactory(
+            AuthorisationChoice authorisations,
+            CommitmentFactory commitmentFactory,
+            CommitmentOpeningRepository commitmentOpeningRepository) {
         this.authorisations = authorisations;
-        this.commitments = commitments;
-        this.openingRepository = openingRepository;
+        this.commitmentFactory = commitmentFactory;
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
     /** The details of every statement about this share; empty when the party never had an authorisation. */
-    Optional<Details> of(Recording.Event event, BrandShare share) {
+    Optional<Details> of(EventRecorder.Event event, BrandShare share) {
         Series series = series();
         Optional<Details> details = series.of(event, share);
-        openingRepository.insertMissing(series.openings());
+        commitmentOpeningRepository.insertMissing(series.openings());
         return details;
     }
 
@@ -49,13 +52,13 @@ class DetailsFactory {
     /** Makes the details of many statements with few queries. */
     final class Series {
 
-        private final List<Opening> openings = new ArrayList<>();
+        private final List<CommitmentOpening> openings = new ArrayList<>();
         private final Map<List<Object>, Details> byEventAndParty = new HashMap<>();
         private final Map<List<Object>, Optional<CertifiedAuthorisation>> chosen = new HashMap<>();
 
         private Series() {}
 
-        Optional<Details> of(Recording.Event event, BrandShare share) {
+        Optional<Details> of(EventRecorder.Event event, BrandShare share) {
             Details details =
                     byEventAndParty.computeIfAbsent(List.of(event, share.party().id()), first -> details(event));
             return share.own()
@@ -70,7 +73,7 @@ class DetailsFactory {
                             .map(authorisation -> under(authorisation, details, event));
         }
 
-        private Details under(CertifiedAuthorisation authorisation, Details details, Recording.Event event) {
+        private Details under(CertifiedAuthorisation authorisation, Details details, EventRecorder.Event event) {
             return details.place()
                     .flatMap(place -> event.where()
                             .map(where -> new Place(place.country(), where.codeUnder(authorisation), place.open())))
@@ -79,11 +82,11 @@ class DetailsFactory {
                     .withAuth(authorisation.id());
         }
 
-        List<Opening> openings() {
+        List<CommitmentOpening> openings() {
             return List.copyOf(openings);
         }
 
-        private Details details(Recording.Event event) {
+        private Details details(EventRecorder.Event event) {
             return new Details(
                     Optional.empty(),
                     Optional.of(event.at()),
@@ -92,7 +95,7 @@ class DetailsFactory {
         }
 
         /** Without a commitment a sale has the day of UTC (docs/spec/proof.md), so it gets one whenever its own day is another. */
-        private Place place(PlaceInput where, Recording.Event event) {
+        private Place place(PlaceInput where, EventRecorder.Event event) {
             Place coarse = Place.of(where.region());
             LocalDate day = event.earlierDay().orElse(TimeZones.day(event.at(), where.region()));
             if (where.city().isEmpty() && (event.act() != Act.SELL || day.equals(TimeZones.day(event.at(), "")))) {
@@ -102,7 +105,7 @@ class DetailsFactory {
         }
 
         private String commit(CanonicalJson value) {
-            openings.add(commitments.commitTo(value));
+            openings.add(commitmentFactory.commitTo(value));
             return openings.getLast().commitment();
         }
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.recording;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.organisation.site.Site;
@@ -24,7 +24,7 @@ public record PlaceInput(String region, String city, Map<OrganisationId, PlaceIn
     private static final int CITY_CHARACTERS_MAX = 80;
 
     public PlaceInput {
-        region = Areas.onChain(region);
+        region = AreaHierarchy.onChain(region);
     }
 
     public PlaceInput(String region, String city) {
@@ -37,7 +37,7 @@ public record PlaceInput(String region, String city, Map<OrganisationId, PlaceIn
 
     /** Reads a place; empty when the region is not in the form of ISO 3166-2 or the city is too long. */
     public static Optional<PlaceInput> read(String region, String city) {
-        String tidy = Areas.onChain(region.trim().toUpperCase(java.util.Locale.ROOT));
+        String tidy = AreaHierarchy.onChain(region.trim().toUpperCase(java.util.Locale.ROOT));
         // a cell can have line breaks and tabs, and the city stands on the item's page for good
         String line = CONTROLS.matcher(city).replaceAll(" ").trim();
         return REGION.matcher(tidy).matches() && line.length() <= CITY_CHARACTERS_MAX
@@ -56,7 +56,7 @@ public record PlaceInput(String region, String city, Map<OrganisationId, PlaceIn
 
     /** The code for an entry. Validators compare codes as texts, so a place takes the level of ISO 3166-2 that its authorisation names. */
     public String codeUnder(CertifiedAuthorisation authorisation) {
-        return Areas.withParents(region).stream()
+        return AreaHierarchy.withParents(region).stream()
                 .filter(authorisation::coversRegion)
                 .findFirst()
                 .or(() -> city.isEmpty()

@@ -37,13 +37,13 @@ public final class SelectedItems {
 
     private SelectedItems() {}
 
-    public static SelectedItems of(Selection selection, OrganisationId self, VisibleCodes visibleCodes) {
+    public static SelectedItems of(Selection selection, OrganisationId self, VisibleCodeReader visibleCodeReader) {
         SelectedItems selected = new SelectedItems();
         switch (selection) {
-            case Selection.Codes codes -> selected.addCodes(codes.typed(), self, visibleCodes);
+            case Selection.Codes codes -> selected.addCodes(codes.typed(), self, visibleCodeReader);
             case Selection.Found found -> found.items().forEach(selected::addItem);
-            case Selection.OfRanges some -> selected.addItems(some.items(), self, visibleCodes);
-            case Selection.Range range -> selected.addRange(range, self, visibleCodes);
+            case Selection.OfRanges some -> selected.addItems(some.items(), self, visibleCodeReader);
+            case Selection.Range range -> selected.addRange(range, self, visibleCodeReader);
             case Selection.OfUnit unit -> {
                 // it names no item
             }
@@ -51,7 +51,7 @@ public final class SelectedItems {
         return selected;
     }
 
-    private void addCodes(List<String> typed, OrganisationId self, VisibleCodes visibleCodes) {
+    private void addCodes(List<String> typed, OrganisationId self, VisibleCodeReader visibleCodeReader) {
         if (typed.isEmpty()) {
             refusals.add(new Refusal("", "capture.no-items"));
         }
@@ -68,9 +68,10 @@ public final class SelectedItems {
             code.ifPresentOrElse(
                     read::add,
                     () -> refusals.add(new Refusal(
-                            text, Sscc.isMeant(text) ? "capture.sscc-check" : mistyped(text, self, visibleCodes))));
+                            text,
+                            Sscc.isMeant(text) ? "capture.sscc-check" : mistyped(text, self, visibleCodeReader))));
         }
-        Map<Code, IssuedItem> located = visibleCodes.locate(self, read);
+        Map<Code, IssuedItem> located = visibleCodeReader.locate(self, read);
         for (Code code : read) {
             IssuedItem item = located.get(code);
             if (item == null) {
@@ -79,7 +80,7 @@ public final class SelectedItems {
                 addItem(item);
             }
         }
-        List<Refusal> explained = visibleCodes.explained(self, refusals);
+        List<Refusal> explained = visibleCodeReader.explained(self, refusals);
         refusals.clear();
         refusals.addAll(explained);
     }
@@ -99,7 +100,7 @@ public final class SelectedItems {
         return Sscc.read(text).isPresent() || UNIT.matcher(text.trim()).matches();
     }
 
-    private String mistyped(String text, OrganisationId self, VisibleCodes visibleCodes) {
+    private String mistyped(String text, OrganisationId self, VisibleCodeReader visibleCodeReader) {
         if (LabelText.hasSeveral(text)) {
             return "capture.several-labels";
         }
@@ -109,11 +110,13 @@ public final class SelectedItems {
             return "capture.unknown-code";
         }
         boolean keyboard = refusals.size() < KEYBOARD_HINTS_MAX
-                && !visibleCodes.locate(self, LabelText.onOtherKeyboards(text)).isEmpty();
+                && !visibleCodeReader
+                        .locate(self, LabelText.onOtherKeyboards(text))
+                        .isEmpty();
         return keyboard ? "capture.keyboard" : "capture.mistyped";
     }
 
-    private void addItems(List<BatchItems> items, OrganisationId self, VisibleCodes visibleCodes) {
+    private void addItems(List<BatchItems> items, OrganisationId self, VisibleCodeReader visibleCodeReader) {
         if (items.isEmpty()) {
             refusals.add(new Refusal("", "capture.no-items"));
         }
@@ -122,7 +125,7 @@ public final class SelectedItems {
             return;
         }
         for (BatchItems some : items) {
-            visibleCodes
+            visibleCodeReader
                     .findBatch(self, some.batch())
                     .ifPresentOrElse(
                             batch -> add(batch, some.ranges()),
@@ -135,8 +138,8 @@ public final class SelectedItems {
         products.computeIfAbsent(batch.brand(), brand -> new TreeSet<>()).add(batch.productId());
     }
 
-    private void addRange(Selection.Range range, OrganisationId self, VisibleCodes visibleCodes) {
-        Optional<IssuedBatch> batch = visibleCodes.findBatch(self, range.ref());
+    private void addRange(Selection.Range range, OrganisationId self, VisibleCodeReader visibleCodeReader) {
+        Optional<IssuedBatch> batch = visibleCodeReader.findBatch(self, range.ref());
         if (batch.isEmpty()) {
             refusals.add(new Refusal(range.ref(), "capture.unknown-batch"));
         } else if (range.first() < 0

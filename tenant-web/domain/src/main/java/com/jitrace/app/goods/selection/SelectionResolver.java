@@ -4,8 +4,8 @@ import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.expected.ExpectedGoods;
 import com.jitrace.app.goods.expected.ItemLists;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.chain.entry.BatchItems;
@@ -26,21 +26,24 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class SelectionResolver {
 
-    private final Organisations organisations;
-    private final VisibleCodes visibleCodes;
-    private final UnitContents unitContents;
+    private final OrganisationDirectory organisationDirectory;
+    private final VisibleCodeReader visibleCodeReader;
+    private final UnitContentFinder unitContentFinder;
 
     @Inject
-    SelectionResolver(Organisations organisations, VisibleCodes visibleCodes, UnitContents unitContents) {
-        this.organisations = organisations;
-        this.visibleCodes = visibleCodes;
-        this.unitContents = unitContents;
+    SelectionResolver(
+            OrganisationDirectory organisationDirectory,
+            VisibleCodeReader visibleCodeReader,
+            UnitContentFinder unitContentFinder) {
+        this.organisationDirectory = organisationDirectory;
+        this.visibleCodeReader = visibleCodeReader;
+        this.unitContentFinder = unitContentFinder;
     }
 
-    /** The selection with its texts {@linkplain VisibleCodes#translate in plain form}. */
+    /** The selection with its texts {@linkplain VisibleCodeReader#translate in plain form}. */
     public Selection translated(OrganisationId self, Selection selection) {
         if (selection instanceof Selection.Codes(List<String> typed) && typed.size() <= Selection.Codes.CODES_MAX) {
-            Map<String, String> plain = visibleCodes.translate(self, typed);
+            Map<String, String> plain = visibleCodeReader.translate(self, typed);
             return new Selection.Codes(
                     typed.stream().map(text -> plain.getOrDefault(text, text)).toList());
         }
@@ -68,17 +71,17 @@ public class SelectionResolver {
 
     /** The items of a unit in its place. */
     public List<BrandShare> opened(OrganisationId self, BrandShare share) {
-        return share.with(unitContents.items(self, share));
+        return share.with(unitContentFinder.items(self, share));
     }
 
     /** The items of a share, also of a unit. */
     public Pieces pieces(OrganisationId self, BrandShare share) {
-        return Pieces.ofItems(unitContents.items(self, share));
+        return Pieces.ofItems(unitContentFinder.items(self, share));
     }
 
     /** The items that a translated selection names one by one. Scattered codes can take several shares; ranges must fit into one entry. */
     public ResolvedSelection withoutUnits(OrganisationId self, Selection selection) {
-        SelectedItems selected = SelectedItems.of(selection, self, visibleCodes);
+        SelectedItems selected = SelectedItems.of(selection, self, visibleCodeReader);
         List<Refusal> refusals = new ArrayList<>(selected.refusals());
         List<BrandShare> shares = new ArrayList<>();
         selected.byBrand().forEach((brand, some) -> {
@@ -100,14 +103,15 @@ public class SelectionResolver {
 
     /** The same for many names; unknown ones are left out. */
     public Map<String, String> unitIds(OrganisationId self, Collection<String> named) {
-        return unitContents.of(self, named).entrySet().stream()
+        return unitContentFinder.of(self, named).entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, one -> one.getValue().unit()));
     }
 
     /** The units that this organisation may move, by the name that was given; faults of the others go to {@code wrong}. */
     public Map<String, BrandShare> units(OrganisationId self, Collection<String> named, Consumer<Refusal> wrong) {
-        Map<String, UnitContents.Content> contents = named.isEmpty() ? Map.of() : unitContents.ofNewest(self, named);
+        Map<String, UnitContentFinder.Content> contents =
+                named.isEmpty() ? Map.of() : unitContentFinder.ofNewest(self, named);
         Map<String, BrandShare> shares = new LinkedHashMap<>();
         for (String name : named) {
             share(self, name, Optional.ofNullable(contents.get(name)), wrong)
@@ -122,17 +126,18 @@ public class SelectionResolver {
         return share(
                 self,
                 name,
-                id.flatMap(unit ->
-                        unitContents.visible(self, goods, unit).map(items -> new UnitContents.Content(unit, items))),
+                id.flatMap(unit -> unitContentFinder
+                        .visible(self, goods, unit)
+                        .map(items -> new UnitContentFinder.Content(unit, items))),
                 wrong);
     }
 
     /** All goods in one unit are of one brand. */
     private Optional<BrandShare> share(
-            OrganisationId self, String name, Optional<UnitContents.Content> content, Consumer<Refusal> wrong) {
-        List<BatchItems> items = content.map(UnitContents.Content::items).orElse(List.of());
+            OrganisationId self, String name, Optional<UnitContentFinder.Content> content, Consumer<Refusal> wrong) {
+        List<BatchItems> items = content.map(UnitContentFinder.Content::items).orElse(List.of());
         List<IssuedBatch> batches = items.stream()
-                .flatMap(some -> visibleCodes.findBatch(self, some.batch()).stream())
+                .flatMap(some -> visibleCodeReader.findBatch(self, some.batch()).stream())
                 .toList();
         if (batches.isEmpty()) {
             wrong.accept(new Refusal(name.trim(), content.isEmpty() ? "capture.unknown-unit" : "capture.empty-unit"));
@@ -149,6 +154,8 @@ public class SelectionResolver {
 
     /** Visible codes belong to brands for which this organisation has a party, so there is one. */
     private Party party(OrganisationId self, OrganisationId brand) {
-        return organisations.findParty(self, brand, PartyScope.NOT_DECLINED).orElseThrow();
+        return organisationDirectory
+                .findParty(self, brand, PartyScope.NOT_DECLINED)
+                .orElseThrow();
     }
 }

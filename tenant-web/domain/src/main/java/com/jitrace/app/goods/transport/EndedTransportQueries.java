@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.geo.Cities;
-import com.jitrace.app.geo.Towns;
+import com.jitrace.app.geo.NearestTownFinder;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -44,7 +44,7 @@ public class EndedTransportQueries {
                 .findFirst()
                 .flatMap(row -> {
                     Cities.Point point = Waypoint.point(row.latitude(), row.longitude());
-                    return Towns.near(point.latitude(), point.longitude()).stream()
+                    return NearestTownFinder.near(point.latitude(), point.longitude()).stream()
                             .findFirst()
                             .map(city -> new LastPosition(city, row.takenAt()));
                 });

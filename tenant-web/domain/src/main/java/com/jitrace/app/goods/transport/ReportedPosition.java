@@ -4,7 +4,7 @@ import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Gcj02;
 import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -31,7 +31,7 @@ public record ReportedPosition(
 
     /** This position, if its degrees are those of the named system: WGS 84, also for "", or GCJ-02. */
     public ReportedPosition inDatum(String datum) {
-        return switch (Spelling.fold(datum)) {
+        return switch (SpellingNormaliser.fold(datum)) {
             case "", "wgs84" -> this;
             case "gcj02" -> {
                 Cities.Point point = Gcj02.toWgs84(new Cities.Point(latitude, longitude));

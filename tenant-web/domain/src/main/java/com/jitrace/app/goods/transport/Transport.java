@@ -96,8 +96,8 @@ public record Transport(
         return "/console/transports.xhtml?transport=" + id;
     }
 
-    Forwarding forwarding() {
-        return new Forwarding(forwarder, forwarderName, trackingNumber, byAir);
+    ForwarderDetails forwarding() {
+        return new ForwarderDetails(forwarder, forwarderName, trackingNumber, byAir);
     }
 
     double speedKmhMax() {

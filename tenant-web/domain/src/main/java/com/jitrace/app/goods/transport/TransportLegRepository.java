@@ -126,7 +126,7 @@ class TransportLegRepository {
     }
 
     /** Legs are written from the stored points, so a point that was changed here no longer fits its hash. Each leg names the one before, so two notes suffice. */
-    ProvingWays.WayProof proof(String transport) {
+    WaypointProofCollector.WayProof proof(String transport) {
         List<StoredLeg> legs = Sql.of(
                         "SELECT l.*, n.leaf_index FROM transport_leg l JOIN transport_note n ON n.hash = l.note WHERE l.transport_id = ? AND l.last_number <= ? ORDER BY l.last_number",
                         transport,
@@ -154,7 +154,7 @@ class TransportLegRepository {
                                 .getBytes(StandardCharsets.UTF_8));
             }
         }
-        return new ProvingWays.WayProof(leaves, documents);
+        return new WaypointProofCollector.WayProof(leaves, documents);
     }
 
     List<OpenNote> lockDueNotes(long now, int rowsMax) {

@@ -1,12 +1,12 @@
 package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.goods.despatch.DespatchQueries;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -24,15 +24,16 @@ class TransportNotifications {
     }
 
     @Produces
-    Subscriber notifier(Notifying notifying, Databases databases, Organisations organisations) {
-        return new Notifier("transport-notifications", notifying)
+    DomainEventListener notifier(
+            NotificationCreator notificationCreator, Databases databases, OrganisationDirectory organisationDirectory) {
+        return new Notifier("transport-notifications", notificationCreator)
                 .on(
                         TransportJudged.TYPE,
                         TransportJudged.class,
                         (brand, judged) -> databases
                                 .readOnly(brand, () -> transportRepository.find(judged.transport()))
-                                .flatMap(transport -> new Addressees.InOrganisations(
-                                                organisations
+                                .flatMap(transport -> new NotificationRecipients.InOrganisations(
+                                                organisationDirectory
                                                         .partyById(transport.receiver())
                                                         .map(Party::organisation)
                                                         .stream()

@@ -1,14 +1,14 @@
 package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.grantor.GrantorFactQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.projection.EntryCertified;
 import com.jitrace.app.sync.readmodel.StockQueries;
 import jakarta.enterprise.context.Dependent;
@@ -127,7 +127,7 @@ public class TransportRepository {
     }
 
     /** A link that the former forwarder gave out ends. */
-    void setForwarding(String id, Forwarding by) {
+    void setForwarding(String id, ForwarderDetails by) {
         set(
                 id,
                 "link_until = IF(link_party = forwarder AND forwarder <> ?, 0, link_until), forwarder = ?, forwarder_name = ?, tracking_number = ?, by_air = ?",
@@ -147,7 +147,7 @@ public class TransportRepository {
         set(
                 id,
                 "token_hash = ?, link_party = ?, link_until = ?, ?",
-                Secrets.sha256(token),
+                SecretTokens.sha256(token),
                 party,
                 until,
                 GrantorFactQueries.assignments(maker));
@@ -197,8 +197,8 @@ public class TransportRepository {
         Sql first = Sql.of(
                 "SELECT LEAST((SELECT COALESCE(MIN(seal_due), ?) FROM transport WHERE seal_due > 0),"
                         + " (SELECT COALESCE(MIN(due_at), ?) FROM transport_note WHERE leaf_index = 0))",
-                Chore.NEVER,
-                Chore.NEVER);
+                ScheduledTask.NEVER,
+                ScheduledTask.NEVER);
         return first.number(session);
     }
 
@@ -211,7 +211,7 @@ public class TransportRepository {
         Sql opened = Sql.of(
                 "id = ? AND token_hash = ? AND link_until > ? AND ends_at > ? FOR UPDATE",
                 id,
-                Secrets.sha256(token),
+                SecretTokens.sha256(token),
                 now,
                 now - Transport.LATE_POINTS_WITHIN.toMillis());
         return where(opened).stream().findFirst();

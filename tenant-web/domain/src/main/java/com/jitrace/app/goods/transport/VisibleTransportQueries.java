@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -32,7 +32,7 @@ public class VisibleTransportQueries {
     private final Cache<String, OrganisationId> brands =
             Caffeine.newBuilder().maximumSize(BRANDS_CACHED_MAX).build();
     private final UnitOfWork unitOfWork;
-    private final Partnerships partnerships;
+    private final PartnershipService partnershipService;
     private final GrantorQueries grantorQueries;
     private final Session session;
     private final TransportRepository transportRepository;
@@ -40,13 +40,13 @@ public class VisibleTransportQueries {
     @Inject
     VisibleTransportQueries(
             UnitOfWork unitOfWork,
-            Partnerships partnerships,
+            PartnershipService partnershipService,
             GrantorQueries grantorQueries,
             Session session,
             TransportRepository transportRepository) {
         this.grantorQueries = grantorQueries;
         this.unitOfWork = unitOfWork;
-        this.partnerships = partnerships;
+        this.partnershipService = partnershipService;
         this.session = session;
         this.transportRepository = transportRepository;
     }
@@ -68,7 +68,7 @@ public class VisibleTransportQueries {
     }
 
     /** The newest ones that carry the load and had not ended by this time. */
-    List<VisibleTransport> carrying(AddingWaypoints.NamedLoad load, long time, int rowsMax) {
+    List<VisibleTransport> carrying(WaypointService.NamedLoad load, long time, int rowsMax) {
         return where(
                 Sql.of(
                         "ends_at >= ? AND (tracking_number IN (?) OR ?)",
@@ -140,7 +140,7 @@ public class VisibleTransportQueries {
     }
 
     List<Party> ownParties() {
-        return partnerships.lasting(unitOfWork.user().organisation());
+        return partnershipService.lasting(unitOfWork.user().organisation());
     }
 
     private Stream<VisibleTransport> in(OrganisationId brand, List<Party> own, Sql condition, int rowsMax) {

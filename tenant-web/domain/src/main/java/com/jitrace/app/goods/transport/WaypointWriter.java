@@ -2,7 +2,7 @@ package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.geo.ImplausibleTravel.Fix;
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -23,18 +23,18 @@ import java.util.stream.Stream;
 class WaypointWriter {
     static final int WAYPOINTS_MAX = 50_000;
 
-    private final Events events;
+    private final EventPublisher eventPublisher;
     private final Clock clock;
     private final WaypointRepository waypointRepository;
     private final TransportRepository transportRepository;
 
     @Inject
     WaypointWriter(
-            Events events,
+            EventPublisher eventPublisher,
             Clock clock,
             WaypointRepository waypointRepository,
             TransportRepository transportRepository) {
-        this.events = events;
+        this.eventPublisher = eventPublisher;
         this.clock = clock;
         this.waypointRepository = waypointRepository;
         this.transportRepository = transportRepository;
@@ -114,13 +114,13 @@ class WaypointWriter {
         Waypoint last = added.getLast();
         int jumpKm = added.stream().mapToInt(Waypoint::jumpKm).reduce(transport.jumpKm(), Math::max);
 
-        transportRepository.setLastPosition(transport, last, jumpKm, AnchoringWaypoints.nextTime(now));
+        transportRepository.setLastPosition(transport, last, jumpKm, WaypointAnchorTask.nextTime(now));
         if (jumpKm > transport.jumpKm()) {
-            events.publish(new TransportJudged(
+            eventPublisher.publish(new TransportJudged(
                     transport.id(), last.number(), jumpKm, transport.receiptKm(), !transport.isImplausible()));
         }
         if (transport.receivedAt() > 0) {
-            events.publish(new TransportChanged(transport.id(), last.number()));
+            eventPublisher.publish(new TransportChanged(transport.id(), last.number()));
         }
     }
 }

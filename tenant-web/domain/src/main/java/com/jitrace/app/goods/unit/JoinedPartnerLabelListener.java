@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.unit;
 
+import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.partner.ListedPartnerJoined;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.UnitRepository;
@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
 
 /** Copies the labels of the units that were shipped to a listed partner, once it has an organisation. */
 @ApplicationScoped
-class JoinedPartnerLabelListener implements Subscriber {
+class JoinedPartnerLabelListener implements DomainEventListener {
     private static final int PENDING_ROWS_MAX = 200;
 
     private final Databases databases;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final Outbox outbox;
     private final UnitLabelRepository unitLabelRepository;
     private final UnitRepository unitRepository;
@@ -30,12 +30,12 @@ class JoinedPartnerLabelListener implements Subscriber {
     @Inject
     JoinedPartnerLabelListener(
             Databases databases,
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             Outbox outbox,
             UnitLabelRepository unitLabelRepository,
             UnitRepository unitRepository) {
         this.databases = databases;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.outbox = outbox;
         this.unitLabelRepository = unitLabelRepository;
         this.unitRepository = unitRepository;
@@ -62,7 +62,7 @@ class JoinedPartnerLabelListener implements Subscriber {
         databases.readOnly(brand, () -> unitRepository.onTheWayTo(party)).stream()
                 .collect(Collectors.groupingBy(
                         unit -> unit.custody().custodian(), Collectors.mapping(PackedUnit::id, Collectors.toList())))
-                .forEach((sender, units) -> organisations
+                .forEach((sender, units) -> organisationDirectory
                         .partyById(sender)
                         .ifPresent(from -> unitLabelRepository.copy(from.organisation(), units, party)));
         return pending ? Result.TRY_LATER : Result.DONE;

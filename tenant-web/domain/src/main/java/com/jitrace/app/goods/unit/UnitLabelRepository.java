@@ -3,8 +3,8 @@ package com.jitrace.app.goods.unit;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
@@ -32,7 +32,7 @@ public class UnitLabelRepository {
     private static final Duration NUMBER_RESERVED = Duration.ofDays(365);
 
     private final Databases databases;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final Clock clock;
     private final Session session;
     private final OutboxRepository outboxRepository;
@@ -41,13 +41,13 @@ public class UnitLabelRepository {
     @Inject
     UnitLabelRepository(
             Databases databases,
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             Clock clock,
             Session session,
             OutboxRepository outboxRepository,
             UnitRepository unitRepository) {
         this.databases = databases;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.clock = clock;
         this.session = session;
         this.outboxRepository = outboxRepository;
@@ -167,7 +167,7 @@ public class UnitLabelRepository {
         if (known.isEmpty()) {
             return;
         }
-        organisations
+        organisationDirectory
                 .partyById(toParty)
                 .ifPresent(party -> databases.inTransaction(party.organisation(), () -> {
                     known.forEach(label -> keepOfSender(label.unitId(), label.sscc()));

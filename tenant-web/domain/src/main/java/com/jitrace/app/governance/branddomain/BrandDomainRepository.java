@@ -38,18 +38,18 @@ interface BrandDomainRepository {
     @HQL("update BrandDomain set state = 'REACHED' where validatedName = :name and state = 'VALIDATED'")
     void markReached(String name);
 
-    default Map<String, ServedDomains.ServedDomain> served(BaseUrl platform) {
+    default Map<String, ServedDomainCache.ServedDomain> served(BaseUrl platform) {
         return Sql.of(
                         "SELECT d.name, o.id, o.name AS brand_name, d.state <> 'VALIDATED' AS reached FROM brand_domain d JOIN organisation o ON o.id = d.organisation_id WHERE d.validated_name IS NOT NULL")
                 .list(
                         session(),
-                        row -> new ServedDomains.ServedDomain(
+                        row -> new ServedDomainCache.ServedDomain(
                                 row.getString("name"),
                                 platform.withHost(row.getString("name")),
                                 new OrganisationId(row.getString("id")),
                                 row.getString("brand_name"),
                                 row.getBoolean("reached")))
                 .stream()
-                .collect(Collectors.toUnmodifiableMap(ServedDomains.ServedDomain::name, domain -> domain));
+                .collect(Collectors.toUnmodifiableMap(ServedDomainCache.ServedDomain::name, domain -> domain));
     }
 }

@@ -1,10 +1,10 @@
 package com.jitrace.app.governance.customer;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -23,13 +23,15 @@ class CustomerNotifications {
     }
 
     @Produces
-    Subscriber notifier(Notifying notifying, Databases databases) {
-        return new Notifier("customer-notifications", notifying).on(CustomerNews.TYPE, CustomerNews.class, news -> {
-            Addressees to = news.forOperators()
-                    ? new Addressees.InOrganisations(
-                            databases.readOnlyControl(customerDirectoryQueries::operators), Set.of(Role.OPERATOR))
-                    : Addressees.roles(Role.BRAND_ADMIN);
-            return to.get(news.kind(), news.argument(), "/console/" + news.page() + ".xhtml");
-        });
+    DomainEventListener notifier(NotificationCreator notificationCreator, Databases databases) {
+        return new Notifier("customer-notifications", notificationCreator)
+                .on(CustomerNews.TYPE, CustomerNews.class, news -> {
+                    NotificationRecipients to = news.forOperators()
+                            ? new NotificationRecipients.InOrganisations(
+                                    databases.readOnlyControl(customerDirectoryQueries::operators),
+                                    Set.of(Role.OPERATOR))
+                            : NotificationRecipients.roles(Role.BRAND_ADMIN);
+                    return to.get(news.kind(), news.argument(), "/console/" + news.page() + ".xhtml");
+                });
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance.customer;
 
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,7 @@ public record LicenceBalance(List<HeldLicence> licences, long now) {
     long nextChange() {
         return Stream.concat(warningTimes(), licences.stream().map(HeldLicence::until))
                 .filter(time -> time > now)
-                .reduce(Chore.NEVER, Math::min);
+                .reduce(ScheduledTask.NEVER, Math::min);
     }
 
     private Stream<Long> warningTimes() {

@@ -11,7 +11,7 @@ import java.util.Map;
 /** Holds the filings and verification files of all domains in memory, so that a public page costs no query. */
 @ApplicationScoped
 class FilingCache {
-    private record ByDomain(Map<String, Filing> filings, Map<String, List<VerificationFile>> files) {}
+    private record ByDomain(Map<String, DomainFiling> filings, Map<String, List<VerificationFile>> files) {}
 
     private final ControlSnapshot<ByDomain> stored;
 
@@ -24,8 +24,8 @@ class FilingCache {
                 () -> new ByDomain(repository.filingsByDomain(), repository.filesByDomain()));
     }
 
-    Filing filing(String domain) {
-        return stored.get().filings().getOrDefault(domain, Filing.NONE);
+    DomainFiling filing(String domain) {
+        return stored.get().filings().getOrDefault(domain, DomainFiling.NONE);
     }
 
     List<VerificationFile> files(String domain) {

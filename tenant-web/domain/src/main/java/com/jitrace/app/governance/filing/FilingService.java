@@ -1,12 +1,12 @@
 package com.jitrace.app.governance.filing;
 
-import com.jitrace.app.governance.branddomain.ServedDomains;
+import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,7 +28,7 @@ public class FilingService {
     private static final List<FieldFault> NOT_OWN = List.of(FieldFault.of("", "filing.not-own"));
 
     private final FilingCache filings;
-    private final ServedDomains domains;
+    private final ServedDomainCache servedDomainCache;
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
     private final FilingRepository filingRepository;
@@ -36,18 +36,18 @@ public class FilingService {
     @Inject
     FilingService(
             FilingCache filings,
-            ServedDomains domains,
+            ServedDomainCache servedDomainCache,
             UnitOfWork unitOfWork,
             SecurityLog log,
             FilingRepository filingRepository) {
         this.filings = filings;
-        this.domains = domains;
+        this.servedDomainCache = servedDomainCache;
         this.unitOfWork = unitOfWork;
         this.log = log;
         this.filingRepository = filingRepository;
     }
 
-    public List<Filing.FooterLine> footer(String domain) {
+    public List<DomainFiling.FooterLine> footer(String domain) {
         return filings.filing(domain).withBlockchainOf(filings.filing(PLATFORM)).lines();
     }
 
@@ -58,7 +58,7 @@ public class FilingService {
     }
 
     /** What a domain shows. */
-    public record DomainEntries(Filing filing, List<VerificationFile> files) {}
+    public record DomainEntries(DomainFiling filing, List<VerificationFile> files) {}
 
     /** As stored now, for editing; empty if the user may not change this domain. */
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
@@ -71,7 +71,7 @@ public class FilingService {
     }
 
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN})
-    public List<FieldFault> save(String domain, Filing filing) {
+    public List<FieldFault> save(String domain, DomainFiling filing) {
         return change(domain, "footer", filing.faults(), () -> filingRepository.save(domain, filing));
     }
 
@@ -103,7 +103,7 @@ public class FilingService {
             return NOT_OWN;
         }
         if (faults.isEmpty()) {
-            Caller.requireRecentFactor();
+            RequestOrigin.requireRecentFactor();
             unitOfWork.inControlDatabase(() -> {
                 store.run();
                 return true;
@@ -118,7 +118,8 @@ public class FilingService {
         SignedIn who = unitOfWork.user();
         return domain.equals(PLATFORM)
                 ? who.has(Role.OPERATOR)
-                : domains.find(domain)
+                : servedDomainCache
+                        .find(domain)
                         .filter(served ->
                                 served.name().equals(domain) && served.brand().equals(who.organisation()))
                         .isPresent();

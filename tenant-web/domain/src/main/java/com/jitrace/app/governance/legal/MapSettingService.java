@@ -4,7 +4,7 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.ControlSnapshot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -38,7 +38,7 @@ public class MapSettingService {
 
     @Allowed(Role.OPERATOR)
     public void show(boolean shown) {
-        Caller.requireRecentFactor();
+        RequestOrigin.requireRecentFactor();
         unitOfWork.inControlDatabase(() -> {
             setting.save(shown);
             return true;

@@ -1,12 +1,12 @@
 package com.jitrace.app.governance.ownkey;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.sync.outbox.HeldDecisions;
+import com.jitrace.app.sync.outbox.HeldDecisionService;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.app.sync.outbox.SubmissionHeld;
 import com.jitrace.chain.entry.OwnKeyChange;
@@ -32,8 +32,9 @@ class OwnKeyNotifications {
     }
 
     @Produces
-    Subscriber notifier(Notifying notifying, Databases databases, HeldDecisions held) {
-        return new Notifier("own-key-notifications", notifying)
+    DomainEventListener notifier(
+            NotificationCreator notificationCreator, Databases databases, HeldDecisionService heldDecisionService) {
+        return new Notifier("own-key-notifications", notificationCreator)
                 .on(CHANGED, message("ownkey.changed"))
                 .on(LOST, message("ownkey.lost"))
                 .on(SubmissionHeld.TYPE, SubmissionHeld.class, (brand, request) -> {
@@ -45,6 +46,6 @@ class OwnKeyNotifications {
     }
 
     private static Notifier.Message message(String kind) {
-        return Addressees.roles(Role.BRAND_ADMIN).get(kind, "", "/console/ownkey.xhtml");
+        return NotificationRecipients.roles(Role.BRAND_ADMIN).get(kind, "", "/console/ownkey.xhtml");
     }
 }

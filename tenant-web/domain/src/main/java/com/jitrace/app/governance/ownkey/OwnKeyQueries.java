@@ -1,7 +1,7 @@
 package com.jitrace.app.governance.ownkey;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.outbox.HeldDecisions;
+import com.jitrace.app.sync.outbox.HeldDecisionService;
 import com.jitrace.chain.entry.Authorise;
 import com.jitrace.chain.entry.Issue;
 import com.jitrace.chain.entry.Statement;
@@ -24,7 +24,7 @@ class OwnKeyQueries {
         this.session = session;
     }
 
-    Map<String, String> names(HeldDecisions.HeldDecision decision) {
+    Map<String, String> names(HeldDecisionService.HeldDecision decision) {
         List<String> ids =
                 decision.statements().stream().flatMap(OwnKeyQueries::namedIds).toList();
         return Sql.of(

@@ -1,6 +1,6 @@
 package com.jitrace.app.governance.territory;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,10 +26,10 @@ public record PartnerTerritory(List<TerritoryPeriod> periods) {
      *
      * @param rows the partner's, oldest first
      */
-    public static PartnerTerritory of(List<CertifiedAuthorisation> authorisations, List<TerritoryRow> rows) {
+    public static PartnerTerritory of(List<CertifiedAuthorisation> authorisations, List<TerritoryDecision> rows) {
         List<TerritoryPeriod> periods = new ArrayList<>();
         authorisations.forEach(one -> periods.add(TerritoryPeriod.untilEndOf(one, one.regions(), one.from())));
-        for (TerritoryRow row : rows) {
+        for (TerritoryDecision row : rows) {
             authorisations.stream()
                     .filter(one -> one.id().equals(row.authorisation()))
                     .map(one -> TerritoryPeriod.untilEndOf(one, row.areas(), row.from()))
@@ -60,7 +60,7 @@ public record PartnerTerritory(List<TerritoryPeriod> periods) {
         return periods.stream()
                 .filter(period -> period.until() >= time)
                 .flatMap(period -> period.areas().stream())
-                .anyMatch(area -> Areas.contains(area, place));
+                .anyMatch(area -> AreaHierarchy.contains(area, place));
     }
 
     /** The areas of all its authorisations in force, or else of those that begin later; sorted. */

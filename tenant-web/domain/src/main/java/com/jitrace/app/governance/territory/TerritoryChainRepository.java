@@ -3,9 +3,9 @@ package com.jitrace.app.governance.territory;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.chainstatus.ChainRules;
-import com.jitrace.app.sync.document.Commitments;
-import com.jitrace.app.sync.document.Opening;
-import com.jitrace.app.sync.document.OpeningRepository;
+import com.jitrace.app.sync.document.CommitmentFactory;
+import com.jitrace.app.sync.document.CommitmentOpening;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -27,26 +27,26 @@ class TerritoryChainRepository {
     record Anchor(List<String> commitments, long submission) {}
 
     private final Outbox outbox;
-    private final Commitments commitments;
+    private final CommitmentFactory commitmentFactory;
     private final ReadModelQueries readModelQueries;
     private final ChainRules rules;
     private final TerritoryQueries territoryQueries;
-    private final OpeningRepository openingRepository;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
 
     @Inject
     TerritoryChainRepository(
             Outbox outbox,
-            Commitments commitments,
+            CommitmentFactory commitmentFactory,
             ReadModelQueries readModelQueries,
             ChainRules rules,
             TerritoryQueries territoryQueries,
-            OpeningRepository openingRepository) {
+            CommitmentOpeningRepository commitmentOpeningRepository) {
         this.outbox = outbox;
-        this.commitments = commitments;
+        this.commitmentFactory = commitmentFactory;
         this.readModelQueries = readModelQueries;
         this.rules = rules;
         this.territoryQueries = territoryQueries;
-        this.openingRepository = openingRepository;
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
     List<CertifiedAuthorisation> authorisationsOf(String party) {
@@ -71,12 +71,12 @@ class TerritoryChainRepository {
     }
 
     /** Empty before rules 4. The note is a decision of its own, because a brand's own key signs nothing that its browser cannot show. */
-    Optional<Anchor> anchor(Party brand, List<TerritoryRow> rows) {
+    Optional<Anchor> anchor(Party brand, List<TerritoryDecision> rows) {
         if (!rules.haveNotes()) {
             return Optional.empty();
         }
-        List<Opening> openings = rows.stream()
-                .map(row -> commitments.commitTo(CanonicalJson.EMPTY
+        List<CommitmentOpening> openings = rows.stream()
+                .map(row -> commitmentFactory.commitTo(CanonicalJson.EMPTY
                         .with("areas", row.areas().stream().sorted().toList())
                         .with("auth", row.authorisation())
                         .with("from", row.from())
@@ -84,8 +84,9 @@ class TerritoryChainRepository {
                         .with("t", "territory")
                         .with("to", row.party())))
                 .toList();
-        openingRepository.insertMissing(openings);
-        List<String> noted = openings.stream().map(Opening::commitment).toList();
+        commitmentOpeningRepository.insertMissing(openings);
+        List<String> noted =
+                openings.stream().map(CommitmentOpening::commitment).toList();
         return Optional.of(new Anchor(
                 noted,
                 outbox.addAgain(

@@ -43,7 +43,7 @@ public record TerritoryGrant(Authorise authorisation, Set<String> areas) {
                 .toList();
     }
 
-    TerritoryRow row() {
-        return new TerritoryRow(authorisation.to(), authorisation.auth(), areas, authorisation.from(), Set.of());
+    TerritoryDecision row() {
+        return new TerritoryDecision(authorisation.to(), authorisation.auth(), areas, authorisation.from(), Set.of());
     }
 }

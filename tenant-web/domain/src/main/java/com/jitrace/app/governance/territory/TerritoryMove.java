@@ -1,6 +1,6 @@
 package com.jitrace.app.governance.territory;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Authorise;
@@ -88,7 +88,7 @@ record TerritoryMove(List<CertifiedAuthorisation> authorisations, Set<String> ar
                 id,
                 old.toParty(),
                 old.products(),
-                old.acts().contains(Act.AUTHORISE.written()) ? Areas.withParts(regions) : regions,
+                old.acts().contains(Act.AUTHORISE.written()) ? AreaHierarchy.withParts(regions) : regions,
                 old.acts().stream()
                         .map(act -> Act.valueOf(act.toUpperCase(Locale.ROOT)))
                         .toList(),
@@ -98,7 +98,7 @@ record TerritoryMove(List<CertifiedAuthorisation> authorisations, Set<String> ar
     }
 
     /** @param pending earlier rows of the partner whose authorisations are not on the chain yet; this move replaces those moves too */
-    TerritoryRow row(String authorisation, List<TerritoryRow> pending) {
+    TerritoryDecision row(String authorisation, List<TerritoryDecision> pending) {
         Set<String> own =
                 authorisations.stream().map(CertifiedAuthorisation::id).collect(Collectors.toSet());
         Set<String> replaced = new HashSet<>(own);
@@ -106,6 +106,6 @@ record TerritoryMove(List<CertifiedAuthorisation> authorisations, Set<String> ar
                 .filter(row -> row.replaces().stream().anyMatch(own::contains))
                 .forEach(row -> replaced.add(row.authorisation()));
         replaced.remove(authorisation);
-        return new TerritoryRow(authorisations.getFirst().toParty(), authorisation, areas, from, replaced);
+        return new TerritoryDecision(authorisations.getFirst().toParty(), authorisation, areas, from, replaced);
     }
 }

@@ -14,7 +14,7 @@ import org.hibernate.Session;
 public class TerritoryQueries {
     private static final int BYTES_PER_AREA = 100;
 
-    private static final QueryCache.Query<List<TerritoryRow>> OF_PARTY = new QueryCache.Query<>(
+    private static final QueryCache.Query<List<TerritoryDecision>> OF_PARTY = new QueryCache.Query<>(
             rows -> BYTES_PER_AREA
                     * rows.stream().mapToInt(row -> row.areas().size()).sum(),
             "territory");
@@ -55,8 +55,8 @@ public class TerritoryQueries {
     public Map<String, PartnerTerritory> byParty(List<CertifiedAuthorisation> authorisations) {
         Map<String, List<CertifiedAuthorisation>> given =
                 authorisations.stream().collect(Collectors.groupingBy(CertifiedAuthorisation::toParty));
-        Map<String, List<TerritoryRow>> rows =
-                territoryRepository.of(given.keySet()).stream().collect(Collectors.groupingBy(TerritoryRow::party));
+        Map<String, List<TerritoryDecision>> rows = territoryRepository.of(given.keySet()).stream()
+                .collect(Collectors.groupingBy(TerritoryDecision::party));
         return given.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey,

@@ -1,7 +1,7 @@
 package com.jitrace.app.governance.territory;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -14,8 +14,8 @@ import org.hibernate.Session;
 @Dependent
 class TerritoryRepository {
     private record Stored(String party, String authorisation, String areas, long fromTime, String replaces) {
-        TerritoryRow row() {
-            return new TerritoryRow(party, authorisation, words(areas), fromTime, words(replaces));
+        TerritoryDecision row() {
+            return new TerritoryDecision(party, authorisation, words(areas), fromTime, words(replaces));
         }
 
         private static Set<String> words(String text) {
@@ -31,7 +31,7 @@ class TerritoryRepository {
     }
 
     /** @param commitment of its note on the chain, or "" */
-    record NewRow(TerritoryRow row, long revokeAt, String commitment) {}
+    record NewRow(TerritoryDecision row, long revokeAt, String commitment) {}
 
     void add(List<NewRow> added, String account, long now) {
         Sql.insert(
@@ -53,28 +53,29 @@ class TerritoryRepository {
     }
 
     /** When the next replaced authorisations are due to be revoked. */
-    Chore.Schedule revocationSchedule() {
-        return look -> Sql.of("SELECT COALESCE(MIN(revoke_at), ?) FROM territory WHERE revoke_at > 0", Chore.NEVER)
+    ScheduledTask.Schedule revocationSchedule() {
+        return look -> Sql.of(
+                        "SELECT COALESCE(MIN(revoke_at), ?) FROM territory WHERE revoke_at > 0", ScheduledTask.NEVER)
                 .number(session);
     }
 
     /** The rows whose replaced authorisations are due to be revoked; each is returned once. */
-    List<TerritoryRow> takeDue(long now) {
+    List<TerritoryDecision> takeDue(long now) {
         List<Long> ids = Sql.of("SELECT id FROM territory WHERE revoke_at BETWEEN 1 AND ? FOR UPDATE", now)
                 .list(session, row -> row.getLong("id"));
         Sql.of("UPDATE territory SET revoke_at = 0 WHERE id IN (?)", ids).execute(session);
         return rows(Sql.of("id IN (?)", ids));
     }
 
-    List<TerritoryRow> of(Collection<String> parties) {
+    List<TerritoryDecision> of(Collection<String> parties) {
         return rows(Sql.of("party IN (?)", parties));
     }
 
-    List<TerritoryRow> of(String party) {
+    List<TerritoryDecision> of(String party) {
         return rows(Sql.of("party = ?", Sql.ascii(party)));
     }
 
-    private List<TerritoryRow> rows(Sql condition) {
+    private List<TerritoryDecision> rows(Sql condition) {
         return Sql.of(
                         "SELECT party, authorisation, areas, from_time, replaces FROM territory WHERE ? ORDER BY id",
                         condition)

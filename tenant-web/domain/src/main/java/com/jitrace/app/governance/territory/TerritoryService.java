@@ -1,14 +1,14 @@
 package com.jitrace.app.governance.territory;
 
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -45,26 +45,26 @@ public class TerritoryService {
 
     private final UnitOfWork unitOfWork;
     private final Databases databases;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final TerritoryRepository rows;
     private final TerritoryChainRepository chain;
-    private final Partners partners;
-    private final Events events;
+    private final PartnerLookup partnerLookup;
+    private final EventPublisher eventPublisher;
 
     @Inject
     TerritoryService(
             UnitOfWork unitOfWork,
             Databases databases,
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             TerritoryRepository rows,
             TerritoryChainRepository chain,
-            Partners partners,
-            Events events) {
-        this.events = events;
-        this.partners = partners;
+            PartnerLookup partnerLookup,
+            EventPublisher eventPublisher) {
+        this.eventPublisher = eventPublisher;
+        this.partnerLookup = partnerLookup;
         this.unitOfWork = unitOfWork;
         this.databases = databases;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.rows = rows;
         this.chain = chain;
     }
@@ -74,16 +74,16 @@ public class TerritoryService {
      * force without them. The caller has checked the permission.
      */
     public void narrow(OrganisationId brand, Authorise authorisation, Set<String> areas) {
-        if (areas.stream().anyMatch(Divisions::known)) {
-            Party own = organisations.ownParty(brand).orElseThrow();
+        if (areas.stream().anyMatch(AdministrativeDivisions::known)) {
+            Party own = organisationDirectory.ownParty(brand).orElseThrow();
             databases.inTransaction(brand, () -> narrowAll(own, List.of(new TerritoryGrant(authorisation, areas))));
         }
     }
 
     /** The same for many, in the caller's transaction on the brand's database. Returns the rows of their notes in the outbox. */
     public List<Long> narrowAll(Party brand, List<TerritoryGrant> grants) {
-        List<TerritoryRow> narrower = grants.stream()
-                .filter(grant -> grant.areas().stream().anyMatch(Divisions::known))
+        List<TerritoryDecision> narrower = grants.stream()
+                .filter(grant -> grant.areas().stream().anyMatch(AdministrativeDivisions::known))
                 .map(TerritoryGrant::row)
                 .toList();
         List<Long> submissions = new ArrayList<>();
@@ -118,12 +118,12 @@ public class TerritoryService {
     @Allowed(Role.BRAND_ADMIN)
     public Outcome move(String party, String places, Optional<Long> from) {
         OrganisationId self = unitOfWork.user().organisation();
-        if (!partners.isPartner(self, party)) {
+        if (!partnerLookup.isPartner(self, party)) {
             return new UnknownPartner();
         }
         TypedTerritory typed = TypedTerritory.read("places", places);
         Optional<String> unknown = typed.areas().stream()
-                .filter(area -> !area.equals("*") && !Areas.known(area) && !Divisions.known(area))
+                .filter(area -> !area.equals("*") && !AreaHierarchy.known(area) && !AdministrativeDivisions.known(area))
                 .findFirst();
         if (typed.isBlank()) {
             return new NotMoved("places", "tiers.no-places");
@@ -132,12 +132,12 @@ public class TerritoryService {
         } else if (unknown.isPresent()) {
             return new NotMoved("places", "tiers.place-bad", unknown.get());
         }
-        Party brand = organisations.ownParty(self).orElseThrow();
+        Party brand = organisationDirectory.ownParty(self).orElseThrow();
         return unitOfWork.inTransaction(() -> move(brand, party, typed.areas(), from));
     }
 
     private Outcome move(Party brand, String party, Set<String> areas, Optional<Long> from) {
-        List<TerritoryRow> earlier = rows.of(party);
+        List<TerritoryDecision> earlier = rows.of(party);
         List<CertifiedAuthorisation> given = chain.authorisationsOf(party);
         List<TerritoryMove> moves = TerritoryMove.of(
                 PartnerTerritory.of(given, earlier), areas, from.orElse(unitOfWork.now()), unitOfWork.now());
@@ -146,7 +146,7 @@ public class TerritoryService {
         } else if (liesBeyondDistributor(moves)) {
             return new NotMoved("places", "territory.beyond-distributor");
         }
-        List<TerritoryRow> pending = earlier.stream()
+        List<TerritoryDecision> pending = earlier.stream()
                 .filter(row -> given.stream().noneMatch(one -> one.id().equals(row.authorisation())))
                 .toList();
         List<Long> submissions = new ArrayList<>();
@@ -158,7 +158,7 @@ public class TerritoryService {
             store(brand, List.of(move.row(id, pending))).ifPresent(submissions::add);
         }
         if (from.isPresent() && from.get() < unitOfWork.now()) {
-            events.publish(new TerritoryBackdated(
+            eventPublisher.publish(new TerritoryBackdated(
                     unitOfWork.newId(),
                     party,
                     List.copyOf(areas),
@@ -168,11 +168,11 @@ public class TerritoryService {
     }
 
     /** Returns the row of their notes in the outbox. */
-    private Optional<Long> store(Party brand, List<TerritoryRow> added) {
+    private Optional<Long> store(Party brand, List<TerritoryDecision> added) {
         Optional<TerritoryChainRepository.Anchor> anchor = chain.anchor(brand, added);
         long now = unitOfWork.now();
         List<TerritoryRepository.NewRow> stored = new ArrayList<>();
-        for (TerritoryRow row : added) {
+        for (TerritoryDecision row : added) {
             stored.add(new TerritoryRepository.NewRow(
                     row,
                     row.replaces().isEmpty() ? 0 : Math.max(now, row.from()) + PartnerTerritory.OLD_STOCK.toMillis(),
@@ -195,12 +195,12 @@ public class TerritoryService {
 
     private Optional<OrganisationId> brandOf(String party) {
         OrganisationId self = unitOfWork.user().organisation();
-        if (partners.isPartner(self, party)) {
+        if (partnerLookup.isPartner(self, party)) {
             return Optional.of(self);
         }
         return Optional.of(party)
                 .filter(id -> id.matches("[0-9a-f]{32}"))
-                .flatMap(organisations::partyById)
+                .flatMap(organisationDirectory::partyById)
                 .filter(found ->
                         found.organisation().equals(self) && !found.tenant().equals(self))
                 .map(Party::tenant);

@@ -1,7 +1,7 @@
 package com.jitrace.app.governance.territory;
 
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TypedAreas;
 import com.jitrace.app.geo.TypedPlace;
@@ -54,7 +54,7 @@ public record TypedTerritory(Set<String> areas, List<FieldFault> faults) {
     /** What an authorisation names for these areas: ISO 3166 countries and regions, sorted, or "*". The chain takes no division. */
     public static List<String> regionsOf(Collection<String> areas) {
         return areas.stream()
-                .flatMap(area -> Areas.regions(area).stream())
+                .flatMap(area -> AreaHierarchy.regions(area).stream())
                 .distinct()
                 .sorted()
                 .toList();
@@ -64,6 +64,7 @@ public record TypedTerritory(Set<String> areas, List<FieldFault> faults) {
     public boolean liesIn(Collection<String> outer) {
         return areas.stream()
                 .allMatch(area -> outer.stream()
-                        .anyMatch(one -> Areas.contains(one, Divisions.known(one) ? area : Areas.region(area))));
+                        .anyMatch(one -> AreaHierarchy.contains(
+                                one, AdministrativeDivisions.known(one) ? area : AreaHierarchy.region(area))));
     }
 }

@@ -4,12 +4,12 @@ import com.jitrace.app.governance.territory.TerritoryGrant;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.partner.WorkshopAdmitted;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.sync.document.Commitments;
-import com.jitrace.app.sync.document.Opening;
-import com.jitrace.app.sync.document.OpeningRepository;
+import com.jitrace.app.sync.document.CommitmentFactory;
+import com.jitrace.app.sync.document.CommitmentOpening;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
@@ -35,33 +35,33 @@ class AdmissionChainRepository {
     private static final int AUTHORISATION_BYTES_PER_DECISION_MAX = Limits.BATCH_BYTES_MAX / 2;
 
     private final UnitOfWork unitOfWork;
-    private final Commitments commitments;
+    private final CommitmentFactory commitmentFactory;
     private final Outbox outbox;
-    private final Events events;
+    private final EventPublisher eventPublisher;
     private final SecurityLog log;
-    private final OpeningRepository openingRepository;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
     private final CertifiedOwnKey certifiedOwnKey;
 
     @Inject
     AdmissionChainRepository(
             UnitOfWork unitOfWork,
-            Commitments commitments,
+            CommitmentFactory commitmentFactory,
             Outbox outbox,
-            Events events,
+            EventPublisher eventPublisher,
             SecurityLog log,
-            OpeningRepository openingRepository,
+            CommitmentOpeningRepository commitmentOpeningRepository,
             CertifiedOwnKey certifiedOwnKey) {
         this.unitOfWork = unitOfWork;
-        this.commitments = commitments;
+        this.commitmentFactory = commitmentFactory;
         this.outbox = outbox;
-        this.events = events;
+        this.eventPublisher = eventPublisher;
         this.log = log;
-        this.openingRepository = openingRepository;
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
         this.certifiedOwnKey = certifiedOwnKey;
     }
 
     /** In a transaction on the patron's database. Returns the rows of its outbox that have the authorisations. */
-    List<Long> write(Patron patron, DirectoryChange change, Map<String, AdmissionKey> keys) {
+    List<Long> write(AdmittingParty patron, DirectoryChange change, Map<String, AdmissionKey> keys) {
         Map<String, Admit> admissions = admissions(patron, change.added(), keys);
         boolean held = certifiedOwnKey.at(unitOfWork.now()).pub().isPresent();
         List<Long> submissions = new ArrayList<>();
@@ -79,17 +79,18 @@ class AdmissionChainRepository {
         return submissions;
     }
 
-    private long add(Patron patron, List<Statement> statements) {
+    private long add(AdmittingParty patron, List<Statement> statements) {
         SignedIn who = unitOfWork.user();
         return outbox.add(
                 who.organisation(), patron.party().id(), statements.getFirst().type(), who, statements);
     }
 
-    private Map<String, Admit> admissions(Patron patron, List<NewPartner> added, Map<String, AdmissionKey> keys) {
+    private Map<String, Admit> admissions(
+            AdmittingParty patron, List<NewPartner> added, Map<String, AdmissionKey> keys) {
         Map<String, Admit> admissions = new HashMap<>();
-        List<Opening> names = new ArrayList<>();
+        List<CommitmentOpening> names = new ArrayList<>();
         for (NewPartner partner : added) {
-            Opening name = commitments.commitTo(partner.named());
+            CommitmentOpening name = commitmentFactory.commitTo(partner.named());
             AdmissionKey key = Objects.requireNonNull(keys.get(partner.party()));
             names.add(name);
             admissions.put(
@@ -101,7 +102,7 @@ class AdmissionChainRepository {
                             key.publicKey(),
                             patron.right().map(CertifiedAuthorisation::id)));
         }
-        openingRepository.insertMissing(names);
+        commitmentOpeningRepository.insertMissing(names);
         return admissions;
     }
 
@@ -125,8 +126,8 @@ class AdmissionChainRepository {
     /** A file gets one entry of the security log, which thousands would make unreadable. */
     private void announce(List<NewPartner> added) {
         added.stream()
-                .filter(partner -> partner.preset() == Preset.WORKSHOP)
-                .forEach(workshop -> events.publish(new WorkshopAdmitted(workshop.party())));
+                .filter(partner -> partner.preset() == AuthorisationPreset.WORKSHOP)
+                .forEach(workshop -> eventPublisher.publish(new WorkshopAdmitted(workshop.party())));
         if (!added.isEmpty()) {
             String more = added.size() > 1 ? " + " + (added.size() - 1) : "";
             log.recordInTransaction(

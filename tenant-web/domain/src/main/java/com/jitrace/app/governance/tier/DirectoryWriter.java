@@ -5,11 +5,11 @@ import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerRepository;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ class DirectoryWriter {
     static final int LISTED_BY_ALL_DISTRIBUTORS_MAX = 10_000;
 
     private final UnitOfWork unitOfWork;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final PartnerRepository partners;
     private final ListedPartnerRepository listed;
     private final AdmissionChainRepository entries;
@@ -36,29 +36,29 @@ class DirectoryWriter {
     @Inject
     DirectoryWriter(
             UnitOfWork unitOfWork,
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             PartnerRepository partners,
             ListedPartnerRepository listed,
             AdmissionChainRepository entries,
             TerritoryService territories) {
         this.unitOfWork = unitOfWork;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.partners = partners;
         this.listed = listed;
         this.entries = entries;
         this.territories = territories;
     }
 
-    PartnerDirectory directoryOf(Patron patron) {
+    PartnerDirectory directoryOf(AdmittingParty patron) {
         return patron.partOf(unitOfWork.readDatabaseOf(patron.party().tenant(), () -> partners.directory()));
     }
 
     /** Why a patron cannot list so many further partners. */
-    Optional<FieldFault> againstListing(Patron patron, int more) {
+    Optional<FieldFault> againstListing(AdmittingParty patron, int more) {
         return unitOfWork.readDatabaseOf(patron.party().tenant(), () -> beyondLimit(patron, more));
     }
 
-    private Optional<FieldFault> beyondLimit(Patron patron, int more) {
+    private Optional<FieldFault> beyondLimit(AdmittingParty patron, int more) {
         Map<String, Long> counts = listed.counts();
         long own = counts.getOrDefault(patron.asParent(), 0L) + more;
         long ofDistributors =
@@ -73,8 +73,8 @@ class DirectoryWriter {
     }
 
     /** The outcome has the parties of the added partners, and the rows of the patron's outbox with their authorisations. */
-    ListOutcome write(Patron patron, DirectoryChange change, ImportRun run) {
-        Party brand = organisations.ownParty(patron.party().tenant()).orElseThrow();
+    SaveResult write(AdmittingParty patron, DirectoryChange change, ImportRun run) {
+        Party brand = organisationDirectory.ownParty(patron.party().tenant()).orElseThrow();
         Map<String, AdmissionKey> keys = new HashMap<>();
         for (NewPartner partner : change.added()) {
             partner.organisation()
@@ -89,17 +89,19 @@ class DirectoryWriter {
                 return run.portion(() -> writeOfBrand(patron, change, keys));
             });
         }
-        // these rows do nothing until the entries exist, and RegisteringPartners then enters the partners in the
+        // these rows do nothing until the entries exist, and PartnerRegistrationDelivery then enters the partners in
+        // the
         // directory
         keys.putAll(unitOfWork.inDatabaseOf(brand.organisation(), () -> prepare(brand, change)));
         return unitOfWork.inTransaction(() -> run.portion(() -> stored(change, entries.write(patron, change, keys))));
     }
 
-    private ListOutcome writeOfBrand(Patron brand, DirectoryChange change, Map<String, AdmissionKey> ofOrganisations) {
+    private SaveResult writeOfBrand(
+            AdmittingParty brand, DirectoryChange change, Map<String, AdmissionKey> ofOrganisations) {
         List<FieldFault> faults = new ArrayList<>(change.faults(partners.directory()));
         beyondLimit(brand, change.listed().size()).ifPresent(faults::add);
         if (!faults.isEmpty()) {
-            return new ListOutcome.NotStored(faults);
+            return new SaveResult.NotStored(faults);
         }
         partners.store(
                 Stream.concat(
@@ -126,8 +128,8 @@ class DirectoryWriter {
                         .toList());
     }
 
-    private static ListOutcome stored(DirectoryChange change, List<Long> submissions) {
-        return new ListOutcome.Stored(
+    private static SaveResult stored(DirectoryChange change, List<Long> submissions) {
+        return new SaveResult.Stored(
                 change.added().stream().map(NewPartner::party).toList(),
                 change.added().size(),
                 change.changed().size(),

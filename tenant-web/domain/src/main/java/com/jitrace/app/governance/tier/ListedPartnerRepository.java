@@ -19,7 +19,8 @@ class ListedPartnerRepository {
     private static final String SEED = "listed seed";
 
     /** @param organisationId the one that is being made for it, or "" */
-    record ListedPartner(String partyId, String parent, Preset preset, String keyId, String organisationId) {}
+    record ListedPartner(
+            String partyId, String parent, AuthorisationPreset preset, String keyId, String organisationId) {}
 
     private final Session session;
     private final Keyring keyring;

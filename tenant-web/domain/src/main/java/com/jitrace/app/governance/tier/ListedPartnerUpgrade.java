@@ -1,11 +1,11 @@
 package com.jitrace.app.governance.tier;
 
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.partner.ListedPartnerJoined;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -14,31 +14,31 @@ import java.util.Optional;
 @ApplicationScoped
 class ListedPartnerUpgrade {
     private final Databases databases;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final ListedPartnerRepository listed;
     private final Keyring keyring;
-    private final Events events;
+    private final EventPublisher eventPublisher;
 
     @Inject
     ListedPartnerUpgrade(
             Databases databases,
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             ListedPartnerRepository listed,
             Keyring keyring,
-            Events events) {
+            EventPublisher eventPublisher) {
         this.databases = databases;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.listed = listed;
         this.keyring = keyring;
-        this.events = events;
+        this.eventPublisher = eventPublisher;
     }
 
     /** Empty unless this patron has listed it. A row that a restore has brought back does not count for a partner that has an organisation. */
-    Optional<ListedPartnerRepository.ListedPartner> find(Patron patron, String party) {
+    Optional<ListedPartnerRepository.ListedPartner> find(AdmittingParty patron, String party) {
         return databases
                 .readOnly(patron.party().tenant(), () -> listed.find(party))
                 .filter(found -> found.parent().equals(patron.asParent()))
-                .filter(found -> organisations
+                .filter(found -> organisationDirectory
                         .partyById(party)
                         .filter(known -> !known.organisation().value().equals(found.organisationId()))
                         .isEmpty());
@@ -48,9 +48,9 @@ class ListedPartnerUpgrade {
     Optional<OrganisationId> prepare(OrganisationId brand, ListedPartnerRepository.ListedPartner partner) {
         String party = partner.partyId();
         if (partner.organisationId().isEmpty()) {
-            OrganisationId prepared = organisations.prepare();
+            OrganisationId prepared = organisationDirectory.prepare();
             if (!databases.inTransaction(brand, () -> listed.assign(party, prepared))) {
-                organisations.discardPrepared(prepared);
+                organisationDirectory.discardPrepared(prepared);
             }
         }
         return databases
@@ -67,13 +67,13 @@ class ListedPartnerUpgrade {
 
     /** From now on, the party's earlier and later entries reach the organisation. */
     void connect(OrganisationId brand, OrganisationId organisation, String party) {
-        organisations.party(organisation, brand, "partner", party);
+        organisationDirectory.party(organisation, brand, "partner", party);
     }
 
     void finish(OrganisationId brand, String party) {
         databases.inTransaction(brand, () -> {
             if (listed.remove(party)) {
-                events.publish(new ListedPartnerJoined(party));
+                eventPublisher.publish(new ListedPartnerJoined(party));
             }
             return true;
         });

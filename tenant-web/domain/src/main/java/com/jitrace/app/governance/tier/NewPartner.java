@@ -12,9 +12,10 @@ import java.util.function.Supplier;
  *
  * @param organisation empty for one that is only listed
  */
-record NewPartner(PartnerEntry entry, Preset preset, TerritoryGrant grant, Optional<OrganisationId> organisation) {
+record NewPartner(
+        PartnerEntry entry, AuthorisationPreset preset, TerritoryGrant grant, Optional<OrganisationId> organisation) {
     static NewPartner of(
-            Patron patron,
+            AdmittingParty patron,
             String name,
             PartnerForm form,
             Optional<OrganisationId> organisation,
@@ -23,7 +24,7 @@ record NewPartner(PartnerEntry entry, Preset preset, TerritoryGrant grant, Optio
         String party = newId.get();
         return new NewPartner(
                 new PartnerEntry(party, name, patron.asParent(), form.details()),
-                Preset.named(form.kind()).orElseThrow(),
+                AuthorisationPreset.named(form.kind()).orElseThrow(),
                 new TerritoryGrant(patron.authorisation(newId.get(), party, form, now), patron.areas(form)),
                 organisation);
     }

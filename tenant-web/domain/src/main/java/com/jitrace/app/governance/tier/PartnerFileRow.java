@@ -6,13 +6,13 @@ import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.text.Spelling;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.WrittenNumber;
 import com.jitrace.app.text.WrittenYesNo;
 import java.util.ArrayList;
@@ -31,26 +31,33 @@ record PartnerFileRow(int line, PartnerForm form) {
     private static final String NUMBER = "partner-number";
 
     private static final FileField STATE =
-            FileField.of("partnership", Translated.of("column.state"), List.of(FileField.titled("column.state")));
+            FileField.of("partnership", BilingualText.of("column.state"), List.of(FileField.titled("column.state")));
     private static final Predicate<String> ENDED = FileField.titled("partnership.ENDED");
 
     static final List<FileField> OF_EVERY_PATRON = List.of(
-            FileField.of("name", Header.COMPANY, Header.NAME, Header.PARTNER, Header.DEALER_NAME, Header.CUSTOMER)
+            FileField.of(
+                            "name",
+                            ColumnHeader.COMPANY,
+                            ColumnHeader.NAME,
+                            ColumnHeader.PARTNER,
+                            ColumnHeader.DEALER_NAME,
+                            ColumnHeader.CUSTOMER)
                     .required(),
-            FileField.of("login", Header.LOGIN),
-            FileField.of("kind", Header.TYPE, Header.ROLE),
-            FileField.of("places", Header.SALES_AREA, Header.PLACES),
-            FileField.of("days", Header.DAYS),
-            FileField.of("admits", Header.ADMITS));
+            FileField.of("login", ColumnHeader.LOGIN),
+            FileField.of("kind", ColumnHeader.TYPE, ColumnHeader.ROLE),
+            FileField.of("places", ColumnHeader.SALES_AREA, ColumnHeader.PLACES),
+            FileField.of("days", ColumnHeader.DAYS),
+            FileField.of("admits", ColumnHeader.ADMITS));
 
     static final List<FileField> OF_BRAND = Stream.concat(
                     OF_EVERY_PATRON.stream(),
                     Stream.of(
-                            FileField.of(NUMBER, Header.PARTNER_NUMBER),
-                            FileField.of("contact", Header.CONTACT).firstWith(cell -> !cell.isEmpty()),
-                            FileField.of("phone", Header.PHONE).firstWith(cell -> !cell.isEmpty()),
-                            FileField.of("address", Header.ADDRESS).firstWith(cell -> !cell.isEmpty()),
-                            FileField.of("salesperson", Header.SALESPERSON).firstWith(cell -> !cell.isEmpty())))
+                            FileField.of(NUMBER, ColumnHeader.PARTNER_NUMBER),
+                            FileField.of("contact", ColumnHeader.CONTACT).firstWith(cell -> !cell.isEmpty()),
+                            FileField.of("phone", ColumnHeader.PHONE).firstWith(cell -> !cell.isEmpty()),
+                            FileField.of("address", ColumnHeader.ADDRESS).firstWith(cell -> !cell.isEmpty()),
+                            FileField.of("salesperson", ColumnHeader.SALESPERSON)
+                                    .firstWith(cell -> !cell.isEmpty())))
             .toList();
 
     /** The console's export, which counts each partner's sites, also has the state of its partnership. */
@@ -73,9 +80,9 @@ record PartnerFileRow(int line, PartnerForm form) {
         return ended;
     }
 
-    static PartnerFileRow read(FieldRow row, Patron patron, FileCheck check) {
+    static PartnerFileRow read(FieldRow row, AdmittingParty patron, FileCheck check) {
         Optional<Boolean> admits = WrittenYesNo.read(row.text("admits"));
-        if (admits.isEmpty() && !Spelling.fold(row.text("admits")).isEmpty()) {
+        if (admits.isEmpty() && !SpellingNormaliser.fold(row.text("admits")).isEmpty()) {
             check.fault(row.fault("admits", "table.yes-or-no", row.text("admits")));
         }
         return new PartnerFileRow(
@@ -84,7 +91,7 @@ record PartnerFileRow(int line, PartnerForm form) {
                         row.text("name"),
                         row.text("login").toLowerCase(Locale.ROOT),
                         "",
-                        row.text("kind").isEmpty() ? Preset.DISTRIBUTOR.name() : row.text("kind"),
+                        row.text("kind").isEmpty() ? AuthorisationPreset.DISTRIBUTOR.name() : row.text("kind"),
                         row.text("places"),
                         row.text("days").isEmpty()
                                 ? PartnerForm.USUAL_DAYS
@@ -116,10 +123,11 @@ record PartnerFileRow(int line, PartnerForm form) {
                 .with("login", form.login())
                 .with(
                         "kind",
-                        Translated.of("tiers.kind." + Preset.named(form.kind()).orElseThrow()))
+                        BilingualText.of("tiers.kind."
+                                + AuthorisationPreset.named(form.kind()).orElseThrow()))
                 .with("places", names(TypedAreas.read(form.places()).codes()))
                 .with("days", String.valueOf(form.days()))
-                .with("admits", Translated.of(form.admitsOthers() ? "table.yes" : "table.no"));
+                .with("admits", BilingualText.of(form.admitsOthers() ? "table.yes" : "table.no"));
     }
 
     static RowChange describe(PartnerEntry before, PartnerEntry after) {
@@ -128,8 +136,8 @@ record PartnerFileRow(int line, PartnerForm form) {
                 .withAll(texts(before.details()), texts(after.details()));
     }
 
-    static Translated names(Set<String> areas) {
-        return Translated.by(language -> areas.stream()
+    static BilingualText names(Set<String> areas) {
+        return BilingualText.by(language -> areas.stream()
                 .sorted()
                 .map(area -> area.equals("*") ? area : Regions.name(area, language))
                 .collect(Collectors.joining("; ")));

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  *
  * @param login the sign-in name of its first account; "" for a partner that is only listed
  * @param reference of an organisation that is here already, in place of name and login; or ""
- * @param kind a word for its {@link Preset}
+ * @param kind a word for its {@link AuthorisationPreset}
  * @param places countries, regions, cities and counties by name or code, or "*"; "" gives a distributor's partner all of the distributor's
  * @param days for which it is authorised; a distributor's partner at most as long as the distributor
  * @param admitsOthers whether it may admit partners of its own
@@ -75,6 +75,6 @@ public record PartnerForm(
     }
 
     boolean isWorkshop() {
-        return Preset.named(kind).equals(Optional.of(Preset.WORKSHOP));
+        return AuthorisationPreset.named(kind).equals(Optional.of(AuthorisationPreset.WORKSHOP));
     }
 }

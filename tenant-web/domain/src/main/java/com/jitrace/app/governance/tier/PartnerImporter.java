@@ -12,19 +12,19 @@ import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
-import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class PartnerImporter implements Importer {
     public static final String KIND = "partners";
-    /** The option with the id of the {@link Patron}. */
+    /** The option with the id of the {@link AdmittingParty}. */
     public static final String UNDER = "under";
 
     static final int ROWS_MAX = 10_000;
@@ -54,26 +54,26 @@ public class PartnerImporter implements Importer {
     static final int NEW_LOGINS_MAX = 100;
 
     private final UnitOfWork unitOfWork;
-    private final Patrons patrons;
-    private final AdmittingPartners admitting;
+    private final AdmittingPartyService admittingPartyService;
+    private final PartnerAdmissionService partnerAdmissionService;
     private final DirectoryWriter writer;
     private final TerritoryService territories;
-    private final Partnerships partnerships;
+    private final PartnershipService partnershipService;
 
     @Inject
     PartnerImporter(
             UnitOfWork unitOfWork,
-            Patrons patrons,
-            AdmittingPartners admitting,
+            AdmittingPartyService admittingPartyService,
+            PartnerAdmissionService partnerAdmissionService,
             DirectoryWriter writer,
             TerritoryService territories,
-            Partnerships partnerships) {
+            PartnershipService partnershipService) {
         this.unitOfWork = unitOfWork;
-        this.patrons = patrons;
-        this.admitting = admitting;
+        this.admittingPartyService = admittingPartyService;
+        this.partnerAdmissionService = partnerAdmissionService;
         this.writer = writer;
         this.territories = territories;
-        this.partnerships = partnerships;
+        this.partnershipService = partnershipService;
     }
 
     @Override
@@ -87,14 +87,18 @@ public class PartnerImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return TableKind.of(ROWS_MAX, PartnerFileRow.OF_BRAND).read(bytes);
     }
 
     @Override
     public List<FileField> fields(Table table, ImportOptions options) {
         return PartnerFileRow.fields(
-                table, patrons.find(options.text(UNDER)).filter(Patron::isBrand).isPresent());
+                table,
+                admittingPartyService
+                        .find(options.text(UNDER))
+                        .filter(AdmittingParty::isBrand)
+                        .isPresent());
     }
 
     @Override
@@ -108,13 +112,14 @@ public class PartnerImporter implements Importer {
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTable {
-        Patron patron =
-                patrons.find(check.options().text(UNDER)).orElseThrow(() -> new UnreadableTable(patrons.whyNone()));
-        if (patrons.isBrandSuspended(patron)) {
-            throw new UnreadableTable(Suspension.REFUSAL);
+    public Writer check(FileCheck check) throws UnreadableTableException {
+        AdmittingParty patron = admittingPartyService
+                .find(check.options().text(UNDER))
+                .orElseThrow(() -> new UnreadableTableException(admittingPartyService.whyNone()));
+        if (admittingPartyService.isBrandSuspended(patron)) {
+            throw new UnreadableTableException(Suspension.REFUSAL);
         }
-        check.askAbout(Header.EXPIRES);
+        check.askAbout(ColumnHeader.EXPIRES);
         PartnerDirectory directory = writer.directoryOf(patron);
         List<PartnerFileRow> rows = check.wholeRows().stream()
                 .filter(row -> !PartnerFileRow.skipsAsEnded(row, check))
@@ -153,25 +158,26 @@ public class PartnerImporter implements Importer {
     private Function<String, PartnerTerritory> lastingTerritories(List<PartnerFileRow> rows) {
         Map<String, PartnerTerritory> all =
                 rows.stream().allMatch(row -> row.number().isEmpty()) ? Map.of() : territories.all();
-        Function<String, PartnershipState> states = partnerships.states(List.copyOf(all.keySet()));
+        Function<String, PartnershipState> states = partnershipService.states(List.copyOf(all.keySet()));
         return party -> states.apply(party) == PartnershipState.ENDED
                 ? PartnerTerritory.NONE
                 : all.getOrDefault(party, PartnerTerritory.NONE);
     }
 
-    private void checkNew(Patron patron, PartnerFileRow row, PartnerDirectory directory, FileCheck check) {
+    private void checkNew(AdmittingParty patron, PartnerFileRow row, PartnerDirectory directory, FileCheck check) {
         PartnerForm form = row.form();
         // a row that has lost its name must not become a market
         List<FieldFault> ofName = form.name().isEmpty() && form.isListed()
                 ? List.of(FieldFault.of("name", "apply.name-bad"))
-                : admitting.faultsOfName(patron, form, directory);
+                : partnerAdmissionService.faultsOfName(patron, form, directory);
         Stream.concat(ofName.stream(), patron.faults(form).stream())
                 .map(row::locate)
                 .forEach(check::fault);
         check.row(row.line(), RowEffect.ADD, row::describeAsNew);
     }
 
-    private ListOutcome write(Patron patron, List<PartnerForm> added, PartnerFileUpdates updates, ImportRun run) {
+    private SaveResult write(
+            AdmittingParty patron, List<PartnerForm> added, PartnerFileUpdates updates, ImportRun run) {
         long now = unitOfWork.now();
         List<NewPartner> listed = added.stream()
                 .filter(PartnerForm::isListed)
@@ -179,30 +185,31 @@ public class PartnerImporter implements Importer {
                 .toList();
         if ((!listed.isEmpty() || !updates.changed().isEmpty())
                 && writer.write(patron, new DirectoryChange(listed, updates.changed(), updates.renewals()), run)
-                        instanceof ListOutcome.NotStored) {
-            return ListOutcome.NotStored.of("", "tiers.file-overtaken");
+                        instanceof SaveResult.NotStored) {
+            return SaveResult.NotStored.of("", "tiers.file-overtaken");
         }
         int done = listed.size();
         for (PartnerFileUpdates.Move move : updates.moves()) {
             run.progress(done++);
             if (!(territories.move(move.partner().party(), move.places(), Optional.empty())
                     instanceof TerritoryService.Moved moved)) {
-                return ListOutcome.NotStored.of(
+                return SaveResult.NotStored.of(
                         "name", "tiers.file-stopped", move.partner().name());
             }
-            note(run, new ListOutcome.Stored(List.of(), 0, 0, moved.submissions()));
+            note(run, new SaveResult.Stored(List.of(), 0, 0, moved.submissions()));
         }
         for (PartnerForm form : added.stream().filter(one -> !one.isListed()).toList()) {
             run.progress(done++);
-            if (!(admitting.admit(patron.id(), form) instanceof AdmittingPartners.Admitted admitted)) {
-                return ListOutcome.NotStored.of("name", "tiers.file-stopped", form.name());
+            if (!(partnerAdmissionService.admit(patron.id(), form)
+                    instanceof PartnerAdmissionService.Admitted admitted)) {
+                return SaveResult.NotStored.of("name", "tiers.file-stopped", form.name());
             }
-            note(run, new ListOutcome.Stored(List.of(admitted.party()), 1, 0, List.of(admitted.submission())));
+            note(run, new SaveResult.Stored(List.of(admitted.party()), 1, 0, List.of(admitted.submission())));
         }
-        return ListOutcome.Stored.NOTHING;
+        return SaveResult.Stored.NOTHING;
     }
 
-    private void note(ImportRun run, ListOutcome.Stored written) {
+    private void note(ImportRun run, SaveResult.Stored written) {
         unitOfWork.inTransaction(() -> run.portion(() -> written));
     }
 

@@ -1,10 +1,10 @@
 package com.jitrace.app.governance.tier;
 
-import com.jitrace.app.governance.PartnerRequests;
+import com.jitrace.app.governance.PartnerRequestCreator;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerEntry;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.Projector;
@@ -31,67 +31,69 @@ public class PartnerLinkService {
     public record NoLink() implements Outcome {}
 
     private final Clock clock;
-    private final Patrons patrons;
-    private final PartnerRequests requests;
+    private final AdmittingPartyService admittingPartyService;
+    private final PartnerRequestCreator partnerRequestCreator;
     private final ListedPartnerUpgrade upgrade;
-    private final Partners partners;
+    private final PartnerLookup partnerLookup;
     private final Projector projector;
 
     @Inject
     PartnerLinkService(
             Clock clock,
-            Patrons patrons,
-            PartnerRequests requests,
+            AdmittingPartyService admittingPartyService,
+            PartnerRequestCreator partnerRequestCreator,
             ListedPartnerUpgrade upgrade,
-            Partners partners,
+            PartnerLookup partnerLookup,
             Projector projector) {
         this.clock = clock;
-        this.patrons = patrons;
-        this.requests = requests;
+        this.admittingPartyService = admittingPartyService;
+        this.partnerRequestCreator = partnerRequestCreator;
         this.upgrade = upgrade;
-        this.partners = partners;
+        this.partnerLookup = partnerLookup;
         this.projector = projector;
     }
 
     public Outcome renew(String party) {
-        List<Patron> all = patrons.all();
-        for (Patron patron : all) {
+        List<AdmittingParty> all = admittingPartyService.all();
+        for (AdmittingParty patron : all) {
             Optional<ListedPartnerRepository.ListedPartner> listed = upgrade.find(patron, party);
             if (listed.isPresent()) {
                 return join(patron, listed.get());
             }
         }
-        return all.isEmpty() ? new NoLink() : outcome(requests.renewLink(party));
+        return all.isEmpty() ? new NoLink() : outcome(partnerRequestCreator.renewLink(party));
     }
 
     private static Outcome outcome(Optional<String> token) {
         return token.<Outcome>map(Linked::new).orElseGet(NoLink::new);
     }
 
-    private Outcome join(Patron patron, ListedPartnerRepository.ListedPartner listed) {
+    private Outcome join(AdmittingParty patron, ListedPartnerRepository.ListedPartner listed) {
         OrganisationId brand = patron.party().tenant();
-        Optional<String> refusal = patrons.isBrandSuspended(patron)
+        Optional<String> refusal = admittingPartyService.isBrandSuspended(patron)
                 ? Optional.of(Suspension.REFUSAL)
-                : requests.againstNumber(brand)
+                : partnerRequestCreator
+                        .againstNumber(brand)
                         .filter(any -> listed.organisationId().isEmpty());
-        if (partners.hasEnded(listed.partyId())) {
+        if (partnerLookup.hasEnded(listed.partyId())) {
             return new NotLinked(FieldFault.of("", "partners.ended-no-link"));
         } else if (refusal.isPresent()) {
             return new NotLinked(FieldFault.of("", refusal.get()));
         }
-        return outcome(partners.directory(brand)
+        return outcome(partnerLookup
+                .directory(brand)
                 .find(listed.partyId())
                 .flatMap(entry ->
                         upgrade.prepare(brand, listed).flatMap(id -> join(brand, id, entry, listed.preset()))));
     }
 
     private Optional<String> join(
-            OrganisationId brand, OrganisationId organisation, PartnerEntry entry, Preset preset) {
-        requests.createAdmitted(brand, organisation, entry.name());
+            OrganisationId brand, OrganisationId organisation, PartnerEntry entry, AuthorisationPreset preset) {
+        partnerRequestCreator.createAdmitted(brand, organisation, entry.name());
         upgrade.connect(brand, organisation, entry.party());
-        partners.add(brand, entry.party(), entry.name(), entry.parent(), clock.millis());
+        partnerLookup.add(brand, entry.party(), entry.name(), entry.parent(), clock.millis());
         projector.follow(organisation);
-        Optional<String> token = requests.inviteFirst(organisation, entry.name(), preset.roles());
+        Optional<String> token = partnerRequestCreator.inviteFirst(organisation, entry.name(), preset.roles());
         upgrade.finish(brand, entry.party());
         return token;
     }

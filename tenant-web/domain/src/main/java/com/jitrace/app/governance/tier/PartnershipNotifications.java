@@ -1,13 +1,13 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.partner.PartnershipChanged;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.projection.EntryCertified;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,32 +20,33 @@ import java.util.Set;
 @ApplicationScoped
 class PartnershipNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying, Organisations organisations) {
-        return new Notifier("revocation-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator, OrganisationDirectory organisationDirectory) {
+        return new Notifier("revocation-notifications", notificationCreator)
                 .on(
                         PartnershipChanged.TYPE,
                         PartnershipChanged.class,
-                        (brand, change) -> organisations
+                        (brand, change) -> organisationDirectory
                                 .partyById(change.party())
-                                .flatMap(party -> message(organisations, party, change)))
+                                .flatMap(party -> message(organisationDirectory, party, change)))
                 .on(
                         "entry.revoke",
                         EntryCertified.class,
-                        (organisation, entry) -> organisations
+                        (organisation, entry) -> organisationDirectory
                                 .partyById(entry.author())
                                 .filter(author -> !author.organisation().equals(organisation)
                                         && !author.tenant().equals(organisation))
-                                .flatMap(author -> organisations.find(author.tenant()))
-                                .map(brand -> Addressees.roles(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER)
+                                .flatMap(author -> organisationDirectory.find(author.tenant()))
+                                .map(brand -> NotificationRecipients.roles(
+                                                Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER)
                                         .get("partner.revoked", brand.name(), "/console/brands.xhtml")));
     }
 
     private static Optional<Notifier.Message> message(
-            Organisations organisations, Party party, PartnershipChanged change) {
+            OrganisationDirectory organisationDirectory, Party party, PartnershipChanged change) {
         if (change.byPartner()) {
-            return organisations
+            return organisationDirectory
                     .find(party.organisation())
-                    .map(partner -> Addressees.roles(Role.BRAND_ADMIN)
+                    .map(partner -> NotificationRecipients.roles(Role.BRAND_ADMIN)
                             .get(
                                     change.state() == PartnershipState.ENDED
                                             ? "partnership.left"
@@ -53,11 +54,11 @@ class PartnershipNotifications {
                                     partner.name(),
                                     "/console/partners.xhtml?partner=" + party.id()));
         }
-        return new Addressees.InOrganisations(
+        return new NotificationRecipients.InOrganisations(
                         List.of(party.organisation()), Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER))
                 .get(
                         "partnership.offered",
-                        organisations.find(party.tenant()).orElseThrow().name(),
+                        organisationDirectory.find(party.tenant()).orElseThrow().name(),
                         "/console/brands.xhtml")
                 .onlyIf(change.state() == PartnershipState.OFFERED);
     }

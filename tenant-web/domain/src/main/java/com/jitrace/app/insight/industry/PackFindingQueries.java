@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.spi.Finding;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -52,7 +52,7 @@ public class PackFindingQueries {
                                         row.getString("pack"),
                                         Finding.Severity.valueOf(row.getString("severity")),
                                         row.getString("code"),
-                                        new Translated(row.getString("text_en"), row.getString("text_zh"))),
+                                        new BilingualText(row.getString("text_en"), row.getString("text_zh"))),
                                 row.getString("goods"),
                                 row.getLong("items"),
                                 row.getString("author"),

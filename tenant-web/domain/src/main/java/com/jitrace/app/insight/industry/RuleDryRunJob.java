@@ -5,14 +5,14 @@ import com.jitrace.app.extension.editing.RuleSetPublicationService;
 import com.jitrace.app.extension.ruleset.DryRunResult;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.goods.context.ContextQuery;
-import com.jitrace.app.goods.context.ItemContexts;
+import com.jitrace.app.goods.context.ItemContextFactory;
 import com.jitrace.app.goods.context.ItemGroup;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemRun;
@@ -42,10 +42,10 @@ class RuleDryRunJob implements JobHandler {
 
     private final Databases databases;
     private final Clock clock;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final RuleSetRepository ruleSets;
     private final StepReplay replay;
-    private final ItemContexts contexts;
+    private final ItemContextFactory itemContextFactory;
     private final ReadModelQueries readModelQueries;
     private final ItemEventRepository itemEventRepository;
 
@@ -53,18 +53,18 @@ class RuleDryRunJob implements JobHandler {
     RuleDryRunJob(
             Databases databases,
             Clock clock,
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             RuleSetRepository ruleSets,
             StepReplay replay,
-            ItemContexts contexts,
+            ItemContextFactory itemContextFactory,
             ReadModelQueries readModelQueries,
             ItemEventRepository itemEventRepository) {
         this.databases = databases;
         this.clock = clock;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.ruleSets = ruleSets;
         this.replay = replay;
-        this.contexts = contexts;
+        this.itemContextFactory = itemContextFactory;
         this.readModelQueries = readModelQueries;
         this.itemEventRepository = itemEventRepository;
     }
@@ -82,8 +82,8 @@ class RuleDryRunJob implements JobHandler {
             return new JobResult.NotDone("own-rules.no-draft", "");
         }
         OwnRules draft = new OwnRules(0, 0, stored.file().orElseThrow());
-        OwnRules inForce = databases.readOnly(brand, contexts::packs).own();
-        String party = organisations.brandParty(brand);
+        OwnRules inForce = databases.readOnly(brand, itemContextFactory::packs).own();
+        String party = organisationDirectory.brandParty(brand);
         long since = clock.millis() - PERIOD.toMillis();
         List<ItemEvent> steps = databases.readOnly(brand, () -> itemEventRepository.newest(STEPS_MAX)).stream()
                 .filter(step -> step.blockTime() >= since)
@@ -164,7 +164,7 @@ class RuleDryRunJob implements JobHandler {
                 .withOwn(Optional.of(draft));
         List<Run.Span> spans = runs.stream().map(one -> one.run().span()).toList();
         ProcessStep.Party by = new ProcessStep.Party(party, "", true);
-        for (ItemGroup group : databases.readOnly(brand, () -> contexts.of(query, ref, spans))) {
+        for (ItemGroup group : databases.readOnly(brand, () -> itemContextFactory.of(query, ref, spans))) {
             group.packs().stream()
                     .filter(item -> item.pack().isOwn())
                     .flatMap(item -> DryRunResult.STEPS_OF_STOCK.stream()

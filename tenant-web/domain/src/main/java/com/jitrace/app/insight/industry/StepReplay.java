@@ -3,7 +3,7 @@ package com.jitrace.app.insight.industry;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackItem;
 import com.jitrace.app.goods.context.ContextQuery;
-import com.jitrace.app.goods.context.ItemContexts;
+import com.jitrace.app.goods.context.ItemContextFactory;
 import com.jitrace.app.goods.context.ItemGroup;
 import com.jitrace.app.goods.context.ItemSteps;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -37,18 +37,20 @@ class StepReplay {
     }
 
     private final Databases databases;
-    private final ItemContexts contexts;
+    private final ItemContextFactory itemContextFactory;
 
     @Inject
-    StepReplay(Databases databases, ItemContexts contexts) {
+    StepReplay(Databases databases, ItemContextFactory itemContextFactory) {
         this.databases = databases;
-        this.contexts = contexts;
+        this.itemContextFactory = itemContextFactory;
     }
 
     /** With the own rules that were in force before each step on the chain. */
     List<Replayed> of(OrganisationId brand, String brandParty, List<ItemEvent> steps) {
         Map<ItemEvent.Id, OwnRules> inForce = databases.readOnly(
-                brand, () -> steps.stream().collect(Collectors.toMap(ItemEvent::id, step -> contexts.ownRules(step))));
+                brand,
+                () -> steps.stream()
+                        .collect(Collectors.toMap(ItemEvent::id, step -> itemContextFactory.ownRules(step))));
         return of(brand, brandParty, steps, step -> inForce.getOrDefault(step.id(), OwnRules.NONE));
     }
 
@@ -64,12 +66,12 @@ class StepReplay {
                         "")
                 .withOwn(Optional.of(own.apply(step)).filter(rules -> judges(rules, step)));
         return databases.readOnly(brand, () -> {
-            Map<ItemEvent.Id, List<ItemGroup>> groups = contexts.after(queries, steps);
+            Map<ItemEvent.Id, List<ItemGroup>> groups = itemContextFactory.after(queries, steps);
             return steps.stream()
                     .flatMap(step -> groups.getOrDefault(step.id(), List.of()).stream()
                             .flatMap(group -> {
-                                Set<String> markets =
-                                        contexts.markets(step.toParty(), Instant.ofEpochMilli(step.happenedAt()));
+                                Set<String> markets = itemContextFactory.markets(
+                                        step.toParty(), Instant.ofEpochMilli(step.happenedAt()));
                                 return group.packs().stream().map(item -> replayed(group, item, step, markets));
                             }))
                     .toList();
@@ -89,7 +91,7 @@ class StepReplay {
 
     private static Replayed replayed(ItemGroup group, PackItem after, ItemEvent step, Set<String> markets) {
         ItemContext before = ItemSteps.beforeLast(
-                after.context(), ItemContexts.status(step.prior().status()));
+                after.context(), ItemContextFactory.status(step.prior().status()));
         return new Replayed(
                 step,
                 group,

@@ -6,8 +6,8 @@ import com.jitrace.app.channel.flow.PartnerRank;
 import com.jitrace.app.channel.flow.PlaceSum;
 import com.jitrace.app.consumer.scananalysis.MonthChecks;
 import com.jitrace.app.consumer.scananalysis.ScanAnalysisQueries;
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
@@ -39,14 +39,17 @@ record MonthChannelQueries(
                 month.atEndOfMonth().toEpochDay());
         Map<String, PlaceScans> regions = sums(scanAnalysisQueries.byRegion(month), channels.places());
         Map<String, Long> opened = monthUnsealingQueries.byArea(month, zone);
-        opened.forEach((area, items) -> regions.merge(Areas.region(area), PlaceScans.ofSold(items), PlaceScans::plus));
+        opened.forEach(
+                (area, items) -> regions.merge(AreaHierarchy.region(area), PlaceScans.ofSold(items), PlaceScans::plus));
         regions.keySet().removeIf(place -> !Regions.known(place));
         Map<String, PlaceScans> cities = sums(scanAnalysisQueries.byCity(month), channels.cities());
         opened.keySet().stream()
-                .filter(Divisions::known)
+                .filter(AdministrativeDivisions::known)
                 .forEach(
                         city -> cities.merge(city, PlaceScans.ofSold(opened.getOrDefault(city, 0L)), PlaceScans::plus));
-        regions.keySet().stream().filter(Divisions::isCity).forEach(city -> cities.put(city, regions.get(city)));
+        regions.keySet().stream()
+                .filter(AdministrativeDivisions::isCity)
+                .forEach(city -> cities.put(city, regions.get(city)));
         return new ChannelSums(
                 regions,
                 cities,

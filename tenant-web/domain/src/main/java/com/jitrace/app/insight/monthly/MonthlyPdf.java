@@ -5,9 +5,9 @@ import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
-import com.jitrace.app.pdf.About;
-import com.jitrace.app.pdf.Paper;
-import com.jitrace.app.text.Minute;
+import com.jitrace.app.pdf.PdfDocument;
+import com.jitrace.app.pdf.PdfMetadata;
+import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.app.text.Texts;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -25,8 +25,8 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
     private static final int CASES_IN_A_ROW = 2;
 
     public byte[] draw(Clock clock) {
-        try (Paper paper = Paper.begin(
-                new About(report.title(text), text.language().locale(), clock.millis(), report.brand()), clock)) {
+        try (PdfDocument paper = PdfDocument.begin(
+                new PdfMetadata(report.title(text), text.language().locale(), clock.millis(), report.brand()), clock)) {
             paper.title(report.brand(), report.title(text));
             paper.paragraph(report.summary(text));
             paper.paragraph(report.diversionSummary(text));
@@ -43,12 +43,13 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
             paper.note(text.say("monthly.method"));
             channels(paper);
             return paper.finish(
-                    Minute.of(clock.millis(), report.zone()), (page, pages) -> text.say("paper.page", page, pages));
+                    MinuteFormat.of(clock.millis(), report.zone()),
+                    (page, pages) -> text.say("paper.page", page, pages));
         }
     }
 
     /** Lists without a line are left out. */
-    private void channels(Paper paper) {
+    private void channels(PdfDocument paper) {
         MonthlyReport.Channels channels = report.channels();
         if (!channels.diversions().isEmpty()) {
             heading(paper, "diversions", channels.diversions().size());
@@ -69,7 +70,7 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
     }
 
     /** The column of opened items is left out for a brand that has none. */
-    private void places(Paper paper, String title, String name, List<Line<PlaceScans>> lines) {
+    private void places(PdfDocument paper, String title, String name, List<Line<PlaceScans>> lines) {
         if (lines.stream().allMatch(line -> line.now().sold() + line.before().sold() == 0)) {
             table(paper, title, List.of(name, "checks", "items", "from-outside"), lines, this::place);
         } else {
@@ -100,13 +101,13 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
                 both(line, PlaceScans::outside));
     }
 
-    private void heading(Paper paper, String title, int lines) {
+    private void heading(PdfDocument paper, String title, int lines) {
         String heading = text.say("monthly." + title);
         paper.heading(lines > LINES_MAX ? text.say("monthly.first-of", heading, LINES_MAX, lines) : heading);
     }
 
     private <T> void table(
-            Paper paper,
+            PdfDocument paper,
             String title,
             List<String> columns,
             List<Line<T>> lines,
@@ -138,7 +139,7 @@ public record MonthlyPdf(MonthlyReport report, Texts text) {
                 both(line, PartnerTrade::cases));
     }
 
-    private void cases(Paper paper) {
+    private void cases(PdfDocument paper) {
         List<List<String>> rows = new ArrayList<>();
         for (int first = 0; first < report.cases().size(); first += CASES_IN_A_ROW) {
             rows.add(report.cases().stream()

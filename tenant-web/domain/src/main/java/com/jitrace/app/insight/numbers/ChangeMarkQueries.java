@@ -65,7 +65,7 @@ public class ChangeMarkQueries {
     private final Databases databases;
     private final CurrentUser user;
     private final Clock clock;
-    private final Instance<FollowedTable> tables;
+    private final Instance<ChangeStampQueries> tables;
     private final VisibleTransportQueries visibleTransportQueries;
     private final Session session;
     private final MovementStepQueries movementStepQueries;
@@ -75,7 +75,7 @@ public class ChangeMarkQueries {
             Databases databases,
             CurrentUser user,
             Clock clock,
-            Instance<FollowedTable> tables,
+            Instance<ChangeStampQueries> tables,
             VisibleTransportQueries visibleTransportQueries,
             Session session,
             MovementStepQueries movementStepQueries) {
@@ -102,7 +102,7 @@ public class ChangeMarkQueries {
                                         Sql.joined(
                                                 ", ",
                                                 tables.stream()
-                                                        .map(FollowedTable::stamp)
+                                                        .map(ChangeStampQueries::stamp)
                                                         .toList()))
                                 .texts(session))
                 .getFirst();

@@ -1,8 +1,8 @@
 package com.jitrace.app.insight.numbers;
 
+import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
-import com.jitrace.app.consumer.scananalysis.History;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.arrival.ArrivalQueries;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
@@ -35,13 +35,13 @@ public class OverviewQueries {
     private static final int OFTEN_CHECKED_MAX = 10;
 
     /** Paging, sorting and searching a table of sums would otherwise read all goods again. */
-    private static final QueryCache.Query<Map<String, Figures>> GOODS =
+    private static final QueryCache.Query<Map<String, StockFigures>> GOODS =
             sumsOver(GoodsSumQueries.HOLDINGS_TABLE, ArrivalQueries.CONFIRMATIONS);
 
-    private static final QueryCache.Query<Map<String, Figures>> SALES = sumsOver(GoodsSumQueries.SALES_TABLE);
-    private static final QueryCache.Query<Map<String, Figures>> CHECKS = sumsOver("check_day");
+    private static final QueryCache.Query<Map<String, StockFigures>> SALES = sumsOver(GoodsSumQueries.SALES_TABLE);
+    private static final QueryCache.Query<Map<String, StockFigures>> CHECKS = sumsOver("check_day");
 
-    private record Sums(QueryCache.Query<Map<String, Figures>> kind, Sql query) {}
+    private record Sums(QueryCache.Query<Map<String, StockFigures>> kind, Sql query) {}
 
     /** The sums name the product only for the organisation's own goods. */
     private static final String PRODUCT_OR_BATCH = "IF(product_id = '', ref, product_id)";
@@ -88,27 +88,27 @@ public class OverviewQueries {
     }
 
     /** By region or country; "" where none is known. Goods on the way count where they left, delivered ones at their receiver. */
-    public Map<String, Figures> byRegion(Cut cut) {
+    public Map<String, StockFigures> byRegion(Cut cut) {
         return read(goods(this::placeOfGoods, cut), sales("place", cut), checks("place", cut)).entrySet().stream()
-                .collect(
-                        Collectors.toMap(place -> Areas.fromChain(place.getKey()), Map.Entry::getValue, Figures::plus));
+                .collect(Collectors.toMap(
+                        place -> AreaHierarchy.fromChain(place.getKey()), Map.Entry::getValue, StockFigures::plus));
     }
 
     /** By party id. Goods on the way count for their receiver. */
-    public Map<String, Figures> byHolder(Cut cut) {
+    public Map<String, StockFigures> byHolder(Cut cut) {
         return read(
                 goods(arrivals -> Sql.of("IF(addressee = '', custodian, addressee)"), cut), sales("custodian", cut));
     }
 
     /** Sales and checks of each day that had some. */
-    public Map<LocalDate, Figures> byDay(Cut cut) {
+    public Map<LocalDate, StockFigures> byDay(Cut cut) {
         return read(sales("epoch_day", cut), checks("epoch_day", cut)).entrySet().stream()
                 .collect(Collectors.toMap(
                         day -> LocalDate.ofEpochDay(Long.parseLong(day.getKey())), Map.Entry::getValue));
     }
 
-    public Map<GoodsNameQueries.BatchProduct, Figures> byProduct(Cut cut) {
-        Map<String, Figures> sums = read(
+    public Map<GoodsNameQueries.BatchProduct, StockFigures> byProduct(Cut cut) {
+        Map<String, StockFigures> sums = read(
                 goods(arrivals -> Sql.of(PRODUCT_OR_BATCH), cut),
                 sales(PRODUCT_OR_BATCH, cut),
                 checks("product_id", cut));
@@ -118,7 +118,9 @@ public class OverviewQueries {
         return sums.entrySet().stream()
                 .filter(sum -> products.containsKey(sum.getKey()))
                 .collect(Collectors.toMap(
-                        sum -> Objects.requireNonNull(products.get(sum.getKey())), Map.Entry::getValue, Figures::plus));
+                        sum -> Objects.requireNonNull(products.get(sum.getKey())),
+                        Map.Entry::getValue,
+                        StockFigures::plus));
     }
 
     /** The brand's items with the most checks, of one product or of all (""). */
@@ -142,7 +144,7 @@ public class OverviewQueries {
     }
 
     /** The checks of an item; none unless it is the signed-in brand's. */
-    public History checksOf(String ref, int index) {
+    public CheckHistory checksOf(String ref, int index) {
         return databases.inTransaction(
                 user.required().organisation(), () -> checkHistoryRepository.of(ref, index, clock.millis()));
     }
@@ -199,11 +201,11 @@ public class OverviewQueries {
     }
 
     /** A query that names each partner has about 100 KB. */
-    private static QueryCache.Query<Map<String, Figures>> sumsOver(String... tables) {
+    private static QueryCache.Query<Map<String, StockFigures>> sumsOver(String... tables) {
         return new QueryCache.Query<>(sums -> 100_000 + 200 * sums.size(), tables);
     }
 
-    private Map<String, Figures> read(Sums... all) {
+    private Map<String, StockFigures> read(Sums... all) {
         return databases.readOnly(user.required().organisation(), () -> {
             // an open page is renewed only once for a change at another web node
             cache.recheck();
@@ -213,24 +215,24 @@ public class OverviewQueries {
                                     .get(sums.kind(), sums.query().asKey(), () -> figures(sums.query()))
                                     .entrySet()
                                     .stream())
-                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Figures::plus));
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, StockFigures::plus));
         });
     }
 
-    private Map<String, Figures> figures(Sql query) {
+    private Map<String, StockFigures> figures(Sql query) {
         return query
                 .list(
                         session,
                         row -> Map.entry(
                                 row.getString("name"),
-                                new Figures(
+                                new StockFigures(
                                         row.getLong("stock"),
                                         row.getLong("on_the_way"),
                                         row.getLong("overdue"),
                                         row.getLong("sold"),
                                         row.getLong("checks"))))
                 .stream()
-                .filter(one -> !one.getValue().equals(Figures.NONE))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Figures::plus));
+                .filter(one -> !one.getValue().equals(StockFigures.NONE))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, StockFigures::plus));
     }
 }

@@ -62,7 +62,7 @@ public class SearchQueries {
         this.goodsSumQueries = goodsSumQueries;
     }
 
-    public List<Hit> find(String typed) {
+    public List<SearchMatch> find(String typed) {
         SearchText text = new SearchText(typed);
         if (text.text().length() < CHARACTERS_MIN) {
             return List.of();
@@ -75,7 +75,8 @@ public class SearchQueries {
                         .equals(asCode));
         if (sscc.isEmpty() && code.isPresent()) {
             // the answer is the same whether the code exists or not; its page says what this organisation knows
-            return List.of(new Hit(Hit.Kind.ITEM, code.get().value(), code.get().inFives(), "", true));
+            return List.of(new SearchMatch(
+                    SearchMatch.Kind.ITEM, code.get().value(), code.get().inFives(), "", true));
         }
         return Stream.of(
                         numbered(text),
@@ -92,12 +93,12 @@ public class SearchQueries {
                 .toList();
     }
 
-    private List<Hit> numbered(SearchText text) {
+    private List<SearchMatch> numbered(SearchText text) {
         return text
                 .numbered()
                 .filter(item -> isKnown(item.ref(), item.first()))
-                .map(item -> new Hit(
-                        Hit.Kind.ITEM,
+                .map(item -> new SearchMatch(
+                        SearchMatch.Kind.ITEM,
                         item.ref() + "/" + item.first(),
                         item.ref() + " " + (item.first() + 1),
                         product(item.ref()),
@@ -106,13 +107,13 @@ public class SearchQueries {
                 .toList();
     }
 
-    private List<Hit> adopted(String text) {
+    private List<SearchMatch> adopted(String text) {
         return codes
                 .read(user.required().organisation(), text)
                 .flatMap(codes::locate)
                 .filter(item -> isKnown(item.ref(), item.index()))
-                .map(item -> new Hit(
-                        Hit.Kind.ITEM,
+                .map(item -> new SearchMatch(
+                        SearchMatch.Kind.ITEM,
                         codes.label(item.code()),
                         text,
                         product(item.ref()),
@@ -121,11 +122,11 @@ public class SearchQueries {
                 .toList();
     }
 
-    private List<Hit> near(SearchText text) {
+    private List<SearchMatch> near(SearchText text) {
         return codes.locate(codes.nearest(text.code())).values().stream()
                 .filter(item -> isKnown(item.ref(), item.index()))
-                .map(item ->
-                        new Hit(Hit.Kind.NEAR, item.code().value(), item.code().inFives(), product(item.ref()), false))
+                .map(item -> new SearchMatch(
+                        SearchMatch.Kind.NEAR, item.code().value(), item.code().inFives(), product(item.ref()), false))
                 .toList();
     }
 
@@ -140,13 +141,13 @@ public class SearchQueries {
                 .orElse("");
     }
 
-    private List<Hit> units(String text) {
+    private List<SearchMatch> units(String text) {
         if (text.matches("[0-9a-fA-F]{32}")) {
-            return List.of(new Hit(Hit.Kind.UNIT, text, text, "", true));
+            return List.of(new SearchMatch(SearchMatch.Kind.UNIT, text, text, "", true));
         }
         return text.matches("[0-9]{4,18}|\\(01\\)[!-~]+") || UnitNumber.isOwn(text)
                 ? rows(
-                        Hit.Kind.UNIT,
+                        SearchMatch.Kind.UNIT,
                         Sql.of(
                                 "SELECT DISTINCT sscc AS id, sscc AS name, '' AS detail, sscc = ? AS is_exact FROM unit_label WHERE sscc LIKE ?",
                                 text,
@@ -154,23 +155,23 @@ public class SearchQueries {
                 : List.of();
     }
 
-    private List<Hit> orders(SearchText text) {
+    private List<SearchMatch> orders(SearchText text) {
         String ref = text.ref();
         List<String> ownParties = goodsNameQueries.ownParties();
         return read(() -> goodsSumQueries.isFollowed(ref, ownParties))
-                ? List.of(new Hit(Hit.Kind.ORDER, ref, ref, product(ref), false))
+                ? List.of(new SearchMatch(SearchMatch.Kind.ORDER, ref, ref, product(ref), false))
                 : List.of();
     }
 
-    private List<Hit> despatches(String text) {
+    private List<SearchMatch> despatches(String text) {
         return lacks(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER)
                 ? List.of()
-                : rows(Hit.Kind.DESPATCH, DespatchNumberQueries.containing(text));
+                : rows(SearchMatch.Kind.DESPATCH, DespatchNumberQueries.containing(text));
     }
 
-    private List<Hit> lots(String text) {
+    private List<SearchMatch> lots(String text) {
         return rows(
-                Hit.Kind.LOT,
+                SearchMatch.Kind.LOT,
                 Sql.of(
                         "SELECT l.id, l.label AS name, p.name AS detail, FALSE AS is_exact FROM production_lot l JOIN product p ON p.id = l.product_id"
                                 + " WHERE LOWER(l.label) LIKE LOWER(?) ORDER BY l.created_at DESC",
@@ -178,9 +179,9 @@ public class SearchQueries {
     }
 
     /** A brand finds its own products, a partner those that it has or had. */
-    private List<Hit> products(String text) {
-        List<Hit> own = rows(
-                Hit.Kind.PRODUCT,
+    private List<SearchMatch> products(String text) {
+        List<SearchMatch> own = rows(
+                SearchMatch.Kind.PRODUCT,
                 Sql.of(
                         "SELECT id, name, gtin AS detail, FALSE AS is_exact FROM product p WHERE ? ORDER BY name",
                         GoodsNameQueries.named(text)));
@@ -195,16 +196,16 @@ public class SearchQueries {
         return goodsNameQueries.products(refs).values().stream()
                 .distinct()
                 .sorted(Comparator.comparing(GoodsNameQueries.BatchProduct::name))
-                .map(product -> new Hit(Hit.Kind.PRODUCT, product.id(), product.name(), "", false))
+                .map(product -> new SearchMatch(SearchMatch.Kind.PRODUCT, product.id(), product.name(), "", false))
                 .toList();
     }
 
-    private List<Hit> partners(String text) {
+    private List<SearchMatch> partners(String text) {
         if (lacks(Role.BRAND_ADMIN, Role.BRAND_USER)) {
             return List.of();
         }
         return rows(
-                Hit.Kind.PARTNER,
+                SearchMatch.Kind.PARTNER,
                 Sql.of(
                         "SELECT party_id AS id, name, '' AS detail, FALSE AS is_exact FROM partner WHERE name LIKE ? OR number LIKE ? ORDER BY number = ? DESC, name",
                         Sql.containing(text),
@@ -212,23 +213,23 @@ public class SearchQueries {
                         text));
     }
 
-    private List<Hit> reports(String text) {
+    private List<SearchMatch> reports(String text) {
         if (lacks(Role.BRAND_ADMIN, Role.BRAND_USER, Role.OPERATOR, Role.AUDITOR)) {
             return List.of();
         }
         return rows(
-                Hit.Kind.REPORT,
+                SearchMatch.Kind.REPORT,
                 Sql.of(
                         "SELECT id, reference AS name, '' AS detail, TRUE AS is_exact FROM problem_report WHERE REPLACE(reference, '-', '') = ?",
                         Sql.ascii(text).replaceAll("[- ]", "")));
     }
 
     /** @param query with the columns {@code id, name, detail, is_exact} */
-    private List<Hit> rows(Hit.Kind kind, Sql query) {
+    private List<SearchMatch> rows(SearchMatch.Kind kind, Sql query) {
         return read(() -> Sql.of("? LIMIT ?", query, HITS_OF_A_KIND_MAX)
                 .list(
                         session,
-                        row -> new Hit(
+                        row -> new SearchMatch(
                                 kind,
                                 row.getString("id"),
                                 row.getString("name"),

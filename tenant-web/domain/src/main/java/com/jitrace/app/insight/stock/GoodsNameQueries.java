@@ -5,10 +5,10 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerEntry;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -40,8 +40,8 @@ public class GoodsNameQueries {
     public record BatchProduct(OrganisationId brand, String id, String name, String unit) {}
 
     private final Databases databases;
-    private final Organisations organisations;
-    private final Partners partners;
+    private final OrganisationDirectory organisationDirectory;
+    private final PartnerLookup partnerLookup;
     private final CurrentUser user;
     private final Map<List<String>, Sql> batches = new HashMap<>();
     private @Nullable List<Party> own;
@@ -54,22 +54,22 @@ public class GoodsNameQueries {
     @Inject
     GoodsNameQueries(
             Databases databases,
-            Organisations organisations,
-            Partners partners,
+            OrganisationDirectory organisationDirectory,
+            PartnerLookup partnerLookup,
             CurrentUser user,
             QueryCache cache,
             Session session) {
         this.cache = cache;
         this.databases = databases;
-        this.organisations = organisations;
-        this.partners = partners;
+        this.organisationDirectory = organisationDirectory;
+        this.partnerLookup = partnerLookup;
         this.user = user;
         this.session = session;
     }
 
     private List<Party> own() {
         if (own == null) {
-            own = organisations.parties(user.required().organisation(), PartyScope.NOT_DECLINED);
+            own = organisationDirectory.parties(user.required().organisation(), PartyScope.NOT_DECLINED);
         }
         return own;
     }
@@ -99,7 +99,7 @@ public class GoodsNameQueries {
     /** Its own partners. */
     public PartnerDirectory directory() {
         if (directory == null) {
-            directory = partners.directory(user.required().organisation());
+            directory = partnerLookup.directory(user.required().organisation());
         }
         return directory;
     }
@@ -111,10 +111,11 @@ public class GoodsNameQueries {
             for (Party party : own()) {
                 all.put(party.id(), who.organisationName());
                 if (!party.tenant().equals(who.organisation())) {
-                    organisations
+                    organisationDirectory
                             .find(party.tenant())
-                            .ifPresent(brand -> all.put(organisations.brandParty(brand.id()), brand.name()));
-                    partners.addressees(who.organisation(), party.tenant())
+                            .ifPresent(brand -> all.put(organisationDirectory.brandParty(brand.id()), brand.name()));
+                    partnerLookup
+                            .addressees(who.organisation(), party.tenant())
                             .forEach(one -> all.put(one.party(), one.name()));
                 }
             }

@@ -42,9 +42,9 @@ class AccountRepository {
                 .uniqueResultOptional();
     }
 
-    HelpingWithPasswords.PendingLink describe(PasswordLink link) {
+    PasswordResetService.PendingLink describe(PasswordLink link) {
         Account account = session.find(Account.class, link.accountId());
-        return new HelpingWithPasswords.PendingLink(
+        return new PasswordResetService.PendingLink(
                 account.organisationId(),
                 session.find(Organisation.class, account.organisationId()).name(),
                 account.login(),
@@ -130,7 +130,7 @@ class AccountRepository {
     }
 
     /** The invitations and resets by which members of an organisation have let each other in. */
-    List<Sponsors.Sponsorship> sponsorshipsSince(String organisationId, long since) {
+    List<LinkedAccountFinder.Sponsorship> sponsorshipsSince(String organisationId, long since) {
         Sql team = Sql.of("SELECT t.id FROM account t WHERE t.organisation_id = ?", organisationId);
         Sql recent = Sql.of("sponsored_at > ? AND sponsor_id IN (?)", since, team);
         return Sql.of(
@@ -140,7 +140,7 @@ class AccountRepository {
                         recent,
                         team,
                         recent)
-                .list(session, Sponsors.Sponsorship.class);
+                .list(session, LinkedAccountFinder.Sponsorship.class);
     }
 
     /** Deletes its factors, sessions, mailbox, password links and the grants of its identity provider. */

@@ -18,7 +18,8 @@ class AccountTables implements TableOwner {
     public List<DatabaseTable> tables() {
         return List.of(
                 DatabaseTable.ofControlDatabase("account"),
-                DatabaseTable.ofControlDatabase("account_reset").deletedAfter(Sponsors.COUNTED_FOR, "sponsored_at"),
+                DatabaseTable.ofControlDatabase("account_reset")
+                        .deletedAfter(LinkedAccountFinder.COUNTED_FOR, "sponsored_at"),
                 DatabaseTable.ofControlDatabase("api_key")
                         .withKey("hash")
                         .deletedAfter(KEPT_AFTER_EXPIRY, "expires_at", "revoked_at = 0")

@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.account;
 
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -37,12 +37,12 @@ public class ApiKey {
         this.hash = hash;
         this.id = id;
         this.keyLine = id;
-        this.makerLine = Caller.current().keyLine();
+        this.makerLine = RequestOrigin.current().keyLine();
         this.accountId = accountId;
         this.label = wish.label();
         this.createdAt = createdAt;
         this.expiresAt = createdAt + wish.validFor().toMillis();
-        this.scopes = wish.scopes().stream().map(Scope::name).sorted().collect(Collectors.joining(" "));
+        this.scopes = wish.scopes().stream().map(ApiKeyScope::name).sorted().collect(Collectors.joining(" "));
     }
 
     String accountId() {
@@ -74,8 +74,8 @@ public class ApiKey {
         return revokedAt > 0;
     }
 
-    Set<Scope> scopes() {
-        return Arrays.stream(scopes.split(" ")).map(Scope::valueOf).collect(Collectors.toSet());
+    Set<ApiKeyScope> scopes() {
+        return Arrays.stream(scopes.split(" ")).map(ApiKeyScope::valueOf).collect(Collectors.toSet());
     }
 
     void revoke(long at) {

@@ -26,10 +26,10 @@ class ApiKeyRepository {
                 .forEach(key -> key.revoke(now));
     }
 
-    Optional<KeyHolders.Found> findWithHolder(String hash) {
+    Optional<ApiKeyAuthenticator.Found> findWithHolder(String hash) {
         return session.createQuery(
                         "select k, a, o.name from ApiKey k join Account a on a.id = k.accountId join Organisation o on o.id = a.organisationId where k.hash = :hash",
-                        KeyHolders.Found.class)
+                        ApiKeyAuthenticator.Found.class)
                 .setParameter("hash", hash)
                 .uniqueResultOptional();
     }

@@ -31,9 +31,9 @@ public class CurrentUser {
                         .map(SignedInPrincipal::signedIn);
     }
 
-    /** The signed-in user; throws {@link NotAllowed} when there is none. */
+    /** The signed-in user; throws {@link AccessDeniedException} when there is none. */
     public SignedIn required() {
-        return who().orElseThrow(() -> new NotAllowed("sign in first"));
+        return who().orElseThrow(() -> new AccessDeniedException("sign in first"));
     }
 
     /** Sets the user of this request context, and where the work comes from. */

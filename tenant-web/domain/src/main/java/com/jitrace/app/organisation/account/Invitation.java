@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.account;
 
-import com.jitrace.app.organisation.mail.Recipient;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.mail.MailRecipient;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.Language;
 import jakarta.persistence.Entity;
@@ -48,7 +48,7 @@ public class Invitation {
         this.roles = Account.written(guest.roles());
         this.administrator = guest.leads() ? 1 : 0;
         this.createdBy = createdBy;
-        this.keyLine = Caller.current().keyLine();
+        this.keyLine = RequestOrigin.current().keyLine();
     }
 
     Invitation between(long from, long until) {
@@ -85,14 +85,14 @@ public class Invitation {
         usedAt = at;
     }
 
-    void sentTo(Recipient to) {
+    void sentTo(MailRecipient to) {
         address = to.address();
         language = to.language().stored();
     }
 
     /** Empty when the link was shown to its maker. */
-    Optional<Recipient> recipient() {
-        return Recipient.read(address, Language.ofStored(language));
+    Optional<MailRecipient> recipient() {
+        return MailRecipient.read(address, Language.ofStored(language));
     }
 
     Invitee guest() {

@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.account;
 
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.RestoredControlLinks;
@@ -62,7 +62,7 @@ class InvitationRepository implements RestoredControlLinks {
     List<Invitation> foundingInvitations(String login) {
         return session.createQuery("from Invitation i where i.login = :login and i.createdBy = :by", Invitation.class)
                 .setParameter("login", login)
-                .setParameter("by", Invitations.BY_THE_INSTALLATION)
+                .setParameter("by", InvitationService.BY_THE_INSTALLATION)
                 .list();
     }
 
@@ -78,7 +78,7 @@ class InvitationRepository implements RestoredControlLinks {
 
     Optional<Invitation> findByToken(String token) {
         return session.createQuery("from Invitation i where i.tokenHash = :hash", Invitation.class)
-                .setParameter("hash", Secrets.sha256(token))
+                .setParameter("hash", SecretTokens.sha256(token))
                 .uniqueResultOptional();
     }
 

@@ -10,7 +10,7 @@ import java.util.Set;
  * @param scopes at least one
  * @param validFor up to 366 days
  */
-public record KeyRequest(String label, Set<Scope> scopes, Duration validFor) {
+public record KeyRequest(String label, Set<ApiKeyScope> scopes, Duration validFor) {
     public static final int DAYS_MAX = 366;
     public static final Duration VALID_MAX = Duration.ofDays(DAYS_MAX);
     private static final int LABEL_CHARACTERS_MAX = 120;

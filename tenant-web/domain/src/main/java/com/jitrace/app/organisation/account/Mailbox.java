@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.account;
 
-import com.jitrace.app.organisation.credential.Secrets;
-import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.text.Language;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -48,8 +48,8 @@ public class Mailbox {
         this.accountId = accountId;
     }
 
-    public Optional<Recipient> recipient() {
-        return Recipient.read(address, Language.ofStored(language));
+    public Optional<MailRecipient> recipient() {
+        return MailRecipient.read(address, Language.ofStored(language));
     }
 
     /** The confirmed address, or "". */
@@ -76,19 +76,19 @@ public class Mailbox {
         language = chosen.stored();
     }
 
-    void want(Recipient to, String token, long until) {
+    void want(MailRecipient to, String token, long until) {
         wanted = to.address();
         language = to.language().stored();
-        tokenHash = Secrets.sha256(token);
+        tokenHash = SecretTokens.sha256(token);
         tokenUntil = until;
     }
 
-    Optional<Recipient> wantedWith(String token, long now) {
-        return Recipient.read(wanted, Language.ofStored(language))
-                .filter(to -> now < tokenUntil && tokenHash.equals(Secrets.sha256(token)));
+    Optional<MailRecipient> wantedWith(String token, long now) {
+        return MailRecipient.read(wanted, Language.ofStored(language))
+                .filter(to -> now < tokenUntil && tokenHash.equals(SecretTokens.sha256(token)));
     }
 
-    void confirm(Recipient to) {
+    void confirm(MailRecipient to) {
         clear();
         address = to.address();
         language = to.language().stored();

@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.account;
 
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -33,7 +33,7 @@ public class PasswordLink {
         this.accountId = account.id();
         this.accountVersion = account.version();
         this.createdBy = createdBy;
-        this.keyLine = Caller.current().keyLine();
+        this.keyLine = RequestOrigin.current().keyLine();
         this.createdAt = createdAt;
         this.expiresAt = expiresAt;
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.account;
 
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -177,14 +177,14 @@ public class SecurityEvent {
 
     /** As docs/spec/formats.md says. */
     String hashAfter(String previous) {
-        return Secrets.sha256(String.join(
+        return SecretTokens.sha256(String.join(
                 "\n",
                 previous,
                 Long.toString(at),
                 kind.name(),
                 accountId,
                 address,
-                Secrets.sha256(who),
-                Secrets.sha256(subject)));
+                SecretTokens.sha256(who),
+                SecretTokens.sha256(subject)));
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.organisation.account;
 
 import com.jitrace.app.organisation.event.DomainEvent;
-import com.jitrace.app.organisation.event.Events;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -45,15 +45,19 @@ public class SecurityLog {
     private final Databases databases;
     private final Clock clock;
 
-    private final Events events;
+    private final EventPublisher eventPublisher;
     private final SecurityEventRepository securityEventRepository;
 
     @Inject
-    SecurityLog(Databases databases, Clock clock, Events events, SecurityEventRepository securityEventRepository) {
+    SecurityLog(
+            Databases databases,
+            Clock clock,
+            EventPublisher eventPublisher,
+            SecurityEventRepository securityEventRepository) {
         this.databases = databases;
         this.clock = clock;
 
-        this.events = events;
+        this.eventPublisher = eventPublisher;
         this.securityEventRepository = securityEventRepository;
     }
 
@@ -119,7 +123,8 @@ public class SecurityLog {
     }
 
     private static SecurityEvent entry(SecurityEvent.Kind kind, String accountId, String who, String subject) {
-        return new SecurityEvent(kind, accountId, who, subject, Caller.current().address());
+        return new SecurityEvent(
+                kind, accountId, who, subject, RequestOrigin.current().address());
     }
 
     private void write(OrganisationId organisation, SecurityEvent entry) {
@@ -134,7 +139,7 @@ public class SecurityLog {
         SecurityEvent row = entry.after(previous, clock.millis());
         securityEventRepository.insert(row);
         securityEventRepository.setHead(row.hash());
-        events.publish(new EntryWritten(row.id(), row.hash()));
+        eventPublisher.publish(new EntryWritten(row.id(), row.hash()));
     }
 
     /** Whether the term has erased the entry's names and address, so that its hash cannot be computed again. */

@@ -8,22 +8,22 @@ public final class SignedInPrincipal extends CallerPrincipal {
     private static final long serialVersionUID = 1L;
     private final SignedIn signedIn;
 
-    private final Set<Scope> scopes;
+    private final Set<ApiKeyScope> scopes;
     private final String keyLine;
 
     public SignedInPrincipal(SignedIn signedIn) {
-        this(signedIn, Set.of(Scope.ALL), "");
+        this(signedIn, Set.of(ApiKeyScope.ALL), "");
     }
 
     /** @param scopes what the API key can be used for */
-    public SignedInPrincipal(SignedIn signedIn, Set<Scope> scopes, String keyLine) {
+    public SignedInPrincipal(SignedIn signedIn, Set<ApiKeyScope> scopes, String keyLine) {
         super(signedIn.accountId());
         this.signedIn = signedIn;
         this.scopes = Set.copyOf(scopes);
         this.keyLine = keyLine;
     }
 
-    public Set<Scope> scopes() {
+    public Set<ApiKeyScope> scopes() {
         return scopes;
     }
 

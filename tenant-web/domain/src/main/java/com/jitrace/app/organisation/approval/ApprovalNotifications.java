@@ -1,9 +1,9 @@
 package com.jitrace.app.organisation.approval;
 
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
@@ -11,17 +11,17 @@ import jakarta.enterprise.inject.Produces;
 @ApplicationScoped
 class ApprovalNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying) {
-        return new Notifier("approval-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("approval-notifications", notificationCreator)
                 .on(ApprovalChanged.TYPE, ApprovalChanged.class, ApprovalNotifications::message);
     }
 
     private static Notifier.Message message(ApprovalChanged change) {
         boolean asked = change.state() == ApprovalRequest.State.WAITING;
         String decided = change.state() == ApprovalRequest.State.APPROVED ? "approval.approved" : "approval.declined";
-        Addressees to = asked
-                ? new Addressees.ColleaguesOf(change.askedBy(), change.deciders())
-                : Addressees.person(change.askedBy());
+        NotificationRecipients to = asked
+                ? new NotificationRecipients.ColleaguesOf(change.askedBy(), change.deciders())
+                : NotificationRecipients.person(change.askedBy());
         return to.get(
                 asked ? "approval.asked" : decided, change.kind() + " " + change.subject(), "/console/tasks.xhtml");
     }

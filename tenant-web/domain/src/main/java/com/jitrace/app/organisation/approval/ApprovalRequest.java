@@ -47,7 +47,7 @@ public class ApprovalRequest {
     @SuppressWarnings("NullAway.Init")
     protected ApprovalRequest() {}
 
-    ApprovalRequest(String id, SignedIn who, Question question, long now) {
+    ApprovalRequest(String id, SignedIn who, ApprovalQuestion question, long now) {
         this.id = id;
         this.kind = question.kind();
         this.subject = question.subject();
@@ -63,7 +63,7 @@ public class ApprovalRequest {
         return id;
     }
 
-    /** Kind of the {@link Decidable} that executes it. */
+    /** Kind of the {@link ApprovalHandler} that executes it. */
     public String kind() {
         return kind;
     }

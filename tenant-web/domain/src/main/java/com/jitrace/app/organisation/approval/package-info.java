@@ -2,7 +2,7 @@
  *
  * <p>a use case makes a request → <b>approval</b> → the use case executes it, or not
  *
- * <p><strong>Approvals</strong> make an action wait for a second person; only {@code ApprovingAlone} takes an own
+ * <p><strong>Approvals</strong> make an action wait for a second person; only {@code SoleApprovalService} takes an own
  * request. The request stores all inputs, and the use case runs in the approver's transaction. If it cannot be
  * executed, the request stays open.
  */

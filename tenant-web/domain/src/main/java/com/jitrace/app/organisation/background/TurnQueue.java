@@ -33,7 +33,7 @@ final class TurnQueue {
     private final Map<OrganisationId, Long> waitingSince = new LinkedHashMap<>();
     private final Map<OrganisationId, Pause> parked = new LinkedHashMap<>();
     private final Map<OrganisationId, Integer> failuresInARow = new HashMap<>();
-    private final List<Turn> running = new ArrayList<>();
+    private final List<WorkTurn> running = new ArrayList<>();
     private final Map<OrganisationId, Long> chargedMillis = new HashMap<>();
 
     /** The charge of the brand that was served last. No brand counts as lower, so an idle one saves up nothing. */
@@ -61,11 +61,11 @@ final class TurnQueue {
     }
 
     /** Waits for the next turn. Each turn must be ended. */
-    synchronized Turn take() throws InterruptedException {
-        Optional<Turn> next = poll();
+    synchronized WorkTurn take() throws InterruptedException {
+        Optional<WorkTurn> next = poll();
         while (next.isEmpty()) {
             long now = clock.millis();
-            long latest = now + (waitingSince.isEmpty() ? IDLE_WAIT : Turn.BUDGET).toMillis();
+            long latest = now + (waitingSince.isEmpty() ? IDLE_WAIT : WorkTurn.BUDGET).toMillis();
             wait(Math.max(1, parked.values().stream().mapToLong(Pause::until).reduce(latest, Math::min) - now));
             next = poll();
         }
@@ -73,7 +73,7 @@ final class TurnQueue {
     }
 
     /** The same without waiting. */
-    synchronized Optional<Turn> poll() {
+    synchronized Optional<WorkTurn> poll() {
         long now = clock.millis();
         parked.entrySet().stream()
                 .filter(pause -> pause.getValue().isOver(now))
@@ -88,7 +88,7 @@ final class TurnQueue {
 
     private boolean isWithinShare(OrganisationId organisation) {
         OrganisationId brand = payingBrand.apply(organisation);
-        List<Turn> ofBrand = running.stream()
+        List<WorkTurn> ofBrand = running.stream()
                 .filter(turn -> payingBrand.apply(turn.organisation()).equals(brand))
                 .toList();
         long ofPartners = ofBrand.stream()
@@ -107,17 +107,17 @@ final class TurnQueue {
         return chargedMillis.getOrDefault(payingBrand.apply(organisation), chargedMillisMin);
     }
 
-    private Turn begin(OrganisationId organisation) {
+    private WorkTurn begin(OrganisationId organisation) {
         waitingSince.remove(organisation);
         chargedMillisMin = charge(organisation);
         chargedMillis.values().removeIf(charged -> charged <= chargedMillisMin);
-        Turn turn = new Turn(organisation, clock);
+        WorkTurn turn = new WorkTurn(organisation, clock);
         running.add(turn);
         return turn;
     }
 
     /** An organisation that was woken during the turn stays woken. */
-    synchronized void end(Turn turn, NextTurn next) {
+    synchronized void end(WorkTurn turn, NextTurn next) {
         OrganisationId organisation = turn.organisation();
         account(turn);
         failuresInARow.remove(organisation);
@@ -129,14 +129,14 @@ final class TurnQueue {
     }
 
     /** Parks the organisation even if it was woken during the turn, which the failing work may have done itself. */
-    synchronized void endInFailure(Turn turn) {
+    synchronized void endInFailure(WorkTurn turn) {
         OrganisationId organisation = turn.organisation();
         account(turn);
         waitingSince.remove(organisation);
         park(organisation, AFTER_FAILURE.pause(failuresInARow.merge(organisation, 1, Integer::sum) - 1));
     }
 
-    private void account(Turn turn) {
+    private void account(WorkTurn turn) {
         running.remove(turn);
         long millis = turn.elapsedMillis();
         chargedMillis.put(payingBrand.apply(turn.organisation()), charge(turn.organisation()) + Math.max(1, millis));

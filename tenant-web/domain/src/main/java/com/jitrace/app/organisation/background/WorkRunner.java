@@ -1,8 +1,8 @@
 package com.jitrace.app.organisation.background;
 
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -25,7 +25,7 @@ public class WorkRunner implements BackgroundWorker {
 
     private final Instance<BackgroundWork> beans;
     private final Databases databases;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final Map<WorkKind, BackgroundWork> work = new ConcurrentHashMap<>();
     private final Map<WorkKind, TurnQueue> queues = new EnumMap<>(WorkKind.class);
     private final Map<OrganisationId, OrganisationId> payingBrands =
@@ -33,10 +33,14 @@ public class WorkRunner implements BackgroundWorker {
     private volatile boolean stopping;
 
     @Inject
-    WorkRunner(@Any Instance<BackgroundWork> beans, Databases databases, Organisations organisations, Clock clock) {
+    WorkRunner(
+            @Any Instance<BackgroundWork> beans,
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            Clock clock) {
         this.beans = beans;
         this.databases = databases;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         for (WorkKind kind : WorkKind.values()) {
             queues.put(kind, new TurnQueue(kind, one -> payingBrands.getOrDefault(one, one), clock));
         }
@@ -99,7 +103,7 @@ public class WorkRunner implements BackgroundWorker {
         return queue(kind).poll().map(turn -> run(kind, turn));
     }
 
-    private NextTurn run(WorkKind kind, Turn turn) {
+    private NextTurn run(WorkKind kind, WorkTurn turn) {
         Optional<NextTurn> next = Optional.empty();
         try {
             next = Optional.of(
@@ -125,7 +129,7 @@ public class WorkRunner implements BackgroundWorker {
         if (payingBrands.containsKey(organisation)) {
             return false;
         }
-        Optional<OrganisationId> brand = organisations.payingBrand(organisation);
+        Optional<OrganisationId> brand = organisationDirectory.payingBrand(organisation);
         brand.ifPresent(found -> payingBrands.put(organisation, found));
         return brand.isPresent() && !brand.get().equals(organisation);
     }

@@ -26,8 +26,8 @@
  * requests, asks the workers to stop, interrupts their threads, and waits up to ten seconds for them.
  *
  * <p><strong>No loop polls all organisations.</strong> Requests and blocks trigger their own follow-up work. Scheduled
- * work and cleanup after a crash are implemented as a {@code Chore}. Before an organisation's database is used,
- * {@code OrganisationActivity} marks the organisation as active in the control database. {@code ChoreWork} checks its
+ * work and cleanup after a crash are implemented as a {@code ScheduledTask}. Before an organisation's database is used,
+ * {@code OrganisationActivity} marks the organisation as active in the control database. {@code ScheduledTaskWorker} checks its
  * chores every 15 seconds and, after three idle minutes, only when one is due. Expired rows are removed as the
  * owner of their table has declared.
  */

@@ -35,7 +35,7 @@ public class FailedSignInRepository {
 
     /** Counts a try before it is judged, so that simultaneous ones all count. Returns 0, or the seconds to wait when no try is allowed now. */
     public long take(String name, String net) {
-        String hash = Secrets.sha256(name);
+        String hash = SecretTokens.sha256(name);
         long now = clock.millis();
         return databases.inControlTransaction(() -> {
             // also locks the row
@@ -74,7 +74,7 @@ public class FailedSignInRepository {
 
     /** The try was right. */
     public void forgive(String name, String net) {
-        delete(Sql.of("name_hash = ? AND net = ?", Secrets.sha256(name), net));
+        delete(Sql.of("name_hash = ? AND net = ?", SecretTokens.sha256(name), net));
     }
 
     public void forgetOld() {

@@ -12,7 +12,7 @@ public final class PasswordRule {
 
     /** Key of the text that says what is wrong; empty for a valid password. */
     public static Optional<String> fault(String password, String login) {
-        if (password.length() < Passwords.LENGTH_MIN || password.length() > Passwords.LENGTH_MAX) {
+        if (password.length() < PasswordHasher.LENGTH_MIN || password.length() > PasswordHasher.LENGTH_MAX) {
             return Optional.of("password.length");
         }
         return CommonPasswords.contains(password) || CommonPasswords.contains(without(login, password))

@@ -5,12 +5,12 @@ import java.util.Optional;
 
 /** Looks for the token in the DNS, then at the domain's web server. */
 public final class NetworkTokens implements DomainTokens {
-    private final TxtRecords records;
+    private final TxtRecordReader records;
     private final WellKnownFile file;
 
     /** @param nameServer host, or host:port, of the name server to ask; empty for those of this machine */
     public NetworkTokens(Optional<String> nameServer, OutboundGuard guard) {
-        records = new TxtRecords(nameServer);
+        records = new TxtRecordReader(nameServer);
         file = new WellKnownFile(guard);
     }
 

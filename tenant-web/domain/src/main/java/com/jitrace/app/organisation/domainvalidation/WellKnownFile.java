@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.domainvalidation;
 
 import com.jitrace.app.outbound.OutboundAnswer;
-import com.jitrace.app.outbound.OutboundFailure;
+import com.jitrace.app.outbound.OutboundException;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundRequest;
 import java.net.URI;
@@ -35,13 +35,13 @@ record WellKnownFile(OutboundGuard guard) {
             return answer.status() == 200
                     ? Optional.of(answer.text().replace("\uFEFF", "").strip())
                     : Optional.empty();
-        } catch (OutboundFailure | URISyntaxException absent) {
+        } catch (OutboundException | URISyntaxException absent) {
             LOG.log(Level.FINE, "no token at https://" + domain, absent);
             return Optional.empty();
         }
     }
 
-    private OutboundAnswer ask(String domain) throws OutboundFailure, URISyntaxException {
+    private OutboundAnswer ask(String domain) throws OutboundException, URISyntaxException {
         return guard.sendForExcerpt(
                 OutboundRequest.of("GET", new URI(address(domain)), Map.of("Accept", "text/plain, */*"), new byte[0])
                         .limited(TIMEOUT, FILE_BYTES_MAX));

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.event;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.sql.ResultSet;
@@ -70,13 +70,13 @@ class DomainEventRepository {
     }
 
     /** Their names. If a backlog fills the result, the query is repeated for the other subscribers. */
-    List<String> withNewEvents(Map<String, Long> cursors, List<Subscriber> candidates) {
+    List<String> withNewEvents(Map<String, Long> cursors, List<DomainEventListener> candidates) {
         List<Map.Entry<String, Long>> events = Sql.of(
-                        "? LIMIT ?", newEvents(candidates, cursors), Subscribers.EVENTS_PER_QUERY_MAX)
+                        "? LIMIT ?", newEvents(candidates, cursors), EventListenerRegistry.EVENTS_PER_QUERY_MAX)
                 .list(session, row -> Map.entry(row.getString("type"), row.getLong("number")));
         List<String> names = new ArrayList<>();
-        List<Subscriber> others = new ArrayList<>();
-        for (Subscriber one : candidates) {
+        List<DomainEventListener> others = new ArrayList<>();
+        for (DomainEventListener one : candidates) {
             Set<String> types = one.types();
             long cursor = cursors.getOrDefault(one.name(), 0L);
             if (events.stream().anyMatch(event -> event.getValue() > cursor && types.contains(event.getKey()))) {
@@ -85,7 +85,7 @@ class DomainEventRepository {
                 others.add(one);
             }
         }
-        if (events.size() == Subscribers.EVENTS_PER_QUERY_MAX && !others.isEmpty()) {
+        if (events.size() == EventListenerRegistry.EVENTS_PER_QUERY_MAX && !others.isEmpty()) {
             names.addAll(withNewEvents(cursors, others));
         }
         return names;
@@ -101,35 +101,35 @@ class DomainEventRepository {
                 " ON DUPLICATE KEY UPDATE id = id");
     }
 
-    long nextDueAt(List<Subscriber> all) {
+    long nextDueAt(List<DomainEventListener> all) {
         return Sql.of(
                         "SELECT IF(EXISTS (SELECT 1 FROM domain_event WHERE number IS NULL) OR EXISTS (?),"
                                 + " 0, (SELECT COALESCE(MIN(retry_at), ?) FROM event_retry WHERE subscriber IN (?)))",
                         newEvents(all, eventCursorRepository.cursors()),
-                        Chore.NEVER,
-                        all.stream().map(Subscriber::name).toList())
+                        ScheduledTask.NEVER,
+                        all.stream().map(DomainEventListener::name).toList())
                 .number(session);
     }
 
     /** The next events of its types behind its cursor. */
-    List<Subscription.Due> newFor(Subscriber subscriber, int rowsMax) {
+    List<ListenerSubscription.Due> newFor(DomainEventListener subscriber, int rowsMax) {
         return Sql.of(
                         "SELECT * FROM domain_event WHERE type IN (?)"
                                 + " AND number > COALESCE((SELECT c.number FROM event_cursor c WHERE c.subscriber = ?), 0) ORDER BY number LIMIT ?",
                         subscriber.types(),
                         subscriber.name(),
                         rowsMax)
-                .list(session, row -> new Subscription.Due(read(row), 0));
+                .list(session, row -> new ListenerSubscription.Due(read(row), 0));
     }
 
     /** The event whose pause has been over longest. */
-    Optional<Subscription.Due> nextRetryFor(String subscriber, long now) {
+    Optional<ListenerSubscription.Due> nextRetryFor(String subscriber, long now) {
         return Sql.of(
                         "SELECT e.*, r.attempts FROM event_retry r JOIN domain_event e ON e.number = r.number"
                                 + " WHERE r.subscriber = ? AND r.retry_at <= ? ORDER BY r.retry_at, r.number LIMIT 1",
                         subscriber,
                         now)
-                .first(session, row -> new Subscription.Due(read(row), row.getInt("attempts")));
+                .first(session, row -> new ListenerSubscription.Due(read(row), row.getInt("attempts")));
     }
 
     private static StoredEvent read(ResultSet row) throws SQLException {
@@ -142,9 +142,9 @@ class DomainEventRepository {
     }
 
     /** Selects type and number of the events that one of them has not had. */
-    private static Sql newEvents(List<Subscriber> subscribers, Map<String, Long> cursors) {
+    private static Sql newEvents(List<DomainEventListener> subscribers, Map<String, Long> cursors) {
         Map<Long, Set<String>> typesByCursor = new TreeMap<>();
-        for (Subscriber one : subscribers) {
+        for (DomainEventListener one : subscribers) {
             typesByCursor
                     .computeIfAbsent(cursors.getOrDefault(one.name(), 0L), first -> new TreeSet<>())
                     .addAll(one.types());

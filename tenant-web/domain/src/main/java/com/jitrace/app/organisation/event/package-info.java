@@ -9,13 +9,13 @@
  * API clients can follow it.
  *
  * <ul>
- *   <li>An event is a Java record in the package that causes it. {@code Events.publish} writes it in the same
+ *   <li>An event is a Java record in the package that causes it. {@code EventPublisher.publish} writes it in the same
  *       transaction as the change. A duplicate with the same type and key is dropped.
  *   <li>The projection publishes one event for each entry that concerns the organisation. It remembers the last
  *       published block outside the read model, so a rebuild publishes nothing twice.
  *   <li>Events are numbered after their commit, under a lock, because ids can commit out of order and a cursor would
  *       skip one.
- *   <li>{@code Dispatcher} keeps a cursor, a lease and retries for each {@code Subscriber}. A failed event does not
+ *   <li>{@code EventDispatcher} keeps a cursor, a lease and retries for each {@code DomainEventListener}. A failed event does not
  *       block later ones. The retry delay doubles from one second to five minutes, and a background chore keeps
  *       retrying until the event is deleted after 90 days.
  *   <li>A {@code Notifier} is the subscriber that makes notifications. Packages give it rules that say who gets which

@@ -1,8 +1,8 @@
 package com.jitrace.app.organisation.factor;
 
 import com.jitrace.app.organisation.credential.FailedSignInRepository;
-import com.jitrace.app.organisation.credential.Secrets;
-import com.jitrace.app.organisation.key.Sealing;
+import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.key.SecretSealer;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -16,7 +16,7 @@ class FactorCodes {
     private static final String SEALED_AS = "app secret";
 
     private final UnitOfWork unitOfWork;
-    private final Sealing sealing;
+    private final SecretSealer secretSealer;
     private final FailedSignInRepository failedSignInRepository;
     private final RandomGenerator random;
     private final FactorRepository factorRepository;
@@ -25,13 +25,13 @@ class FactorCodes {
     @Inject
     FactorCodes(
             UnitOfWork unitOfWork,
-            Sealing sealing,
+            SecretSealer secretSealer,
             FailedSignInRepository failedSignInRepository,
             RandomGenerator random,
             FactorRepository factorRepository,
             RecoveryCodes recoveryCodes) {
         this.unitOfWork = unitOfWork;
-        this.sealing = sealing;
+        this.secretSealer = secretSealer;
         this.failedSignInRepository = failedSignInRepository;
         this.random = random;
         this.factorRepository = factorRepository;
@@ -39,24 +39,24 @@ class FactorCodes {
     }
 
     String newAppSecret() {
-        return AppCodes.newSecret(random);
+        return TotpCodes.newSecret(random);
     }
 
     /** An app for the signed-in person, not stored yet; empty when the code does not show that the app has the secret. */
-    Optional<Factor> newApp(String label, String secret, String code) {
+    Optional<SecondFactor> newApp(String label, String secret, String code) {
         String own = unitOfWork.user().accountId();
-        Optional<Long> step = AppCodes.isSecret(secret)
-                ? AppCodes.step(secret, RecoveryCodes.tidy(code), unitOfWork.now())
+        Optional<Long> step = TotpCodes.isSecret(secret)
+                ? TotpCodes.step(secret, RecoveryCodes.tidy(code), unitOfWork.now())
                 : Optional.empty();
         if (step.isEmpty()) {
             return Optional.empty();
         }
-        Factor app = new Factor(
-                Secrets.sha256(own + " app " + secret),
+        SecondFactor app = new SecondFactor(
+                SecretTokens.sha256(own + " app " + secret),
                 own,
-                Factor.Kind.APP,
+                SecondFactor.Kind.APP,
                 label.strip(),
-                sealing.seal(SEALED_AS, own, secret));
+                secretSealer.seal(SEALED_AS, own, secret));
         app.use(step.get(), unitOfWork.now());
         return Optional.of(app);
     }
@@ -72,9 +72,9 @@ class FactorCodes {
     }
 
     /** The signed-in person's factor that has this code, which then counts no more; call {@link #takeTry} first. */
-    Optional<Factor> use(String typed) {
+    Optional<SecondFactor> use(String typed) {
         String own = unitOfWork.user().accountId();
-        Optional<Factor> shown = unitOfWork.inControlDatabase(() -> factorRepository.ofAccount(own).stream()
+        Optional<SecondFactor> shown = unitOfWork.inControlDatabase(() -> factorRepository.ofAccount(own).stream()
                 .filter(one -> use(one, RecoveryCodes.tidy(typed)))
                 .findFirst());
         shown.ifPresent(one -> failedSignInRepository.forgive(triesName(), ""));
@@ -85,13 +85,17 @@ class FactorCodes {
         return "factor " + unitOfWork.user().accountId();
     }
 
-    private boolean use(Factor factor, String code) {
-        if (factor.kind() == Factor.Kind.RECOVERY && factor.id().equals(RecoveryCodes.id(factor.accountId(), code))) {
+    private boolean use(SecondFactor factor, String code) {
+        if (factor.kind() == SecondFactor.Kind.RECOVERY
+                && factor.id().equals(RecoveryCodes.id(factor.accountId(), code))) {
             factorRepository.delete(factor);
             return true;
         }
-        return factor.kind() == Factor.Kind.APP
-                && AppCodes.step(sealing.open(SEALED_AS, factor.accountId(), factor.material()), code, unitOfWork.now())
+        return factor.kind() == SecondFactor.Kind.APP
+                && TotpCodes.step(
+                                secretSealer.open(SEALED_AS, factor.accountId(), factor.material()),
+                                code,
+                                unitOfWork.now())
                         .map(step -> factor.use(step, unitOfWork.now()))
                         .orElse(false);
     }

@@ -20,28 +20,30 @@ class FactorRepository {
     }
 
     /** Locks them, so that a code that is sent twice at once counts once. */
-    List<Factor> ofAccount(String accountId) {
+    List<SecondFactor> ofAccount(String accountId) {
         return RowLocks.lockAll(
                 session,
-                Factor.class,
-                session.createQuery("from Factor f where f.accountId = :account order by f.kind, f.label", Factor.class)
+                SecondFactor.class,
+                session.createQuery(
+                                "from SecondFactor f where f.accountId = :account order by f.kind, f.label",
+                                SecondFactor.class)
                         .setParameter("account", accountId));
     }
 
-    void delete(Factor factor) {
+    void delete(SecondFactor factor) {
         session.remove(factor);
     }
 
-    Optional<Factor> find(String id) {
-        return Optional.ofNullable(session.find(Factor.class, id));
+    Optional<SecondFactor> find(String id) {
+        return Optional.ofNullable(session.find(SecondFactor.class, id));
     }
 
-    void insert(Factor factor) {
+    void insert(SecondFactor factor) {
         session.persist(factor);
     }
 
-    Optional<Factor> lock(String id) {
-        return RowLocks.lock(session, Factor.class, id);
+    Optional<SecondFactor> lock(String id) {
+        return RowLocks.lock(session, SecondFactor.class, id);
     }
 
     List<String> protectedAccounts(String organisationId) {

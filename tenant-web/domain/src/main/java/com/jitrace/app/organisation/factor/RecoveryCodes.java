@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.factor;
 
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.text.Normalizer;
@@ -27,7 +27,7 @@ class RecoveryCodes {
     /** Replaces the account's codes and returns the new ones. */
     List<String> renew(String accountId, RandomGenerator random) {
         factorRepository.ofAccount(accountId).stream()
-                .filter(one -> one.kind() == Factor.Kind.RECOVERY)
+                .filter(one -> one.kind() == SecondFactor.Kind.RECOVERY)
                 .forEach(factorRepository::delete);
         List<String> codes = Stream.generate(() -> random.ints(LENGTH, 0, SIGNS.length())
                         .mapToObj(at -> SIGNS.substring(at, at + 1))
@@ -36,12 +36,12 @@ class RecoveryCodes {
                 .limit(COUNT)
                 .toList();
         codes.forEach(code -> factorRepository.insert(
-                new Factor(RecoveryCodes.id(accountId, code), accountId, Factor.Kind.RECOVERY, "", "")));
+                new SecondFactor(RecoveryCodes.id(accountId, code), accountId, SecondFactor.Kind.RECOVERY, "", "")));
         return codes;
     }
 
     static String id(String accountId, String code) {
-        return Secrets.sha256(accountId + " " + tidy(code));
+        return SecretTokens.sha256(accountId + " " + tidy(code));
     }
 
     /** A typed code without blanks and hyphens, also from a keyboard with wide digits. */

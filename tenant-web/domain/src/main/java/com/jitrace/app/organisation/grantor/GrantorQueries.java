@@ -1,9 +1,9 @@
 package com.jitrace.app.organisation.grantor;
 
-import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -38,14 +38,14 @@ public class GrantorQueries {
                                 row -> new Grantor(
                                         who.accountId(),
                                         row.getInt("generation"),
-                                        Caller.current().keyLine())))
+                                        RequestOrigin.current().keyLine())))
                 .stream()
                 .findFirst();
     }
 
     /** The same for a user who is known to be an administrator. */
     public Grantor required(SignedIn admin) {
-        return of(admin).orElseThrow(() -> new NotAllowed("this account cannot give lasting access"));
+        return of(admin).orElseThrow(() -> new AccessDeniedException("this account cannot give lasting access"));
     }
 
     /** The user and the key of this request, for a link that expires soon. So an account of single sign-on can make one too. */
@@ -53,7 +53,8 @@ public class GrantorQueries {
         long generation =
                 databases.readOnlyControl(() -> Sql.of("SELECT generation FROM account WHERE id = ?", who.accountId())
                         .number(session));
-        return new Grantor(who.accountId(), (int) generation, Caller.current().keyLine());
+        return new Grantor(
+                who.accountId(), (int) generation, RequestOrigin.current().keyLine());
     }
 
     /** Like {@link #holds}, and false too while the account has none of the roles that make such links. A link without an account lasts its term. */

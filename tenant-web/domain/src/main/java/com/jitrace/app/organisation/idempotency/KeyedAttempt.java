@@ -67,7 +67,7 @@ public final class KeyedAttempt implements AutoCloseable {
         }
     }
 
-    /** Whether an earlier request has this key. An attempt that was {@linkplain IdempotencyKeys#openUnread opened unread} now looks it up. */
+    /** Whether an earlier request has this key. An attempt that was {@linkplain IdempotencyKeyService#openUnread opened unread} now looks it up. */
     public boolean isRepeat() {
         if (!lookedUp && !overtaken) {
             lookedUp = true;

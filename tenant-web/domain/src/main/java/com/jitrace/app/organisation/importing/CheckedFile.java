@@ -5,7 +5,7 @@ import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -32,7 +32,7 @@ record CheckedFile(FileCheck check, Importer.Writer writer) {
             // the rows of a column that may be the wrong one would only give misleading faults
             return new CheckedFile(
                     check, check.faultOfFile().isEmpty() ? importer.check(check) : Importer.Writer.NOTHING);
-        } catch (UnreadableTable e) {
+        } catch (UnreadableTableException e) {
             check.fault(e.fault());
             return new CheckedFile(check, Importer.Writer.NOTHING);
         }

@@ -1,13 +1,13 @@
 package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
 import com.jitrace.app.table.FormattedNumbers;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.IdentifierDoubts;
 import com.jitrace.app.table.ValueKind;
 import com.jitrace.app.text.Sentence;
@@ -108,16 +108,16 @@ final class ColumnCheck {
         if (!other.tellsRowsApart() || nameTheSame(own, other)) {
             return false;
         } else if (field.isCalled(header)) {
-            return isDoubtful || !Header.isSecondName(header);
+            return isDoubtful || !ColumnHeader.isSecondName(header);
         }
         return other.looksLikeIdentifiers()
                 && (own.isCounter()
-                        ? !NO_IDENTIFIERS.contains(Header.kindOf(header))
-                        : isDoubtful && !Header.isKnown(header));
+                        ? !NO_IDENTIFIERS.contains(ColumnHeader.kindOf(header))
+                        : isDoubtful && !ColumnHeader.isKnown(header));
     }
 
     private boolean isEndOfRange(ColumnSample own, int column) {
-        if (!Header.LAST.test(file.table().header().get(column))) {
+        if (!ColumnHeader.LAST.test(file.table().header().get(column))) {
             return false;
         }
         ColumnSample last = ColumnSample.of(file.table(), column);

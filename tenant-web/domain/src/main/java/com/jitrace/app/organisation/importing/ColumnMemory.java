@@ -4,9 +4,9 @@ import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -36,7 +36,7 @@ class ColumnMemory {
 
     /** Nobody reads a program's preview, so no column is left out for it because a person once did that. */
     ChosenTable forProgram(Importer importer, ImportOptions options, Table table, NamedChoices named)
-            throws UnreadableTable {
+            throws UnreadableTableException {
         ColumnChoices earlier = find(importer, options, table).matches().remembered();
         ColumnChoices own =
                 named.equals(NamedChoices.NONE) ? ColumnChoices.NONE : named.in(table, importer.fields(table, options));
@@ -66,7 +66,7 @@ class ColumnMemory {
                         Stream.of(
                                 importer.kind(),
                                 importer.recordedOnceAs(options).orElse("")),
-                        table.header().stream().map(Spelling::fold))
+                        table.header().stream().map(SpellingNormaliser::fold))
                 .collect(Collectors.joining("\n"));
         return Hash.over(text.getBytes(StandardCharsets.UTF_8)).hex();
     }

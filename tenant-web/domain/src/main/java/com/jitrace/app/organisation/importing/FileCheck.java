@@ -4,11 +4,11 @@ import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.job.JobRun;
 import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.ColumnSample;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.text.Sentence;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -101,7 +101,7 @@ public final class FileCheck {
     }
 
     /** Makes an unused column with one of these headers a fault, until it is matched or left out on purpose. */
-    public void askAbout(Header... headers) {
+    public void askAbout(ColumnHeader... headers) {
         Stream.of(headers).flatMap(file::undecided).forEach(this::askAbout);
     }
 

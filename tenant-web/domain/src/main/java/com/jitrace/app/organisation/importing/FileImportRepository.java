@@ -3,9 +3,9 @@ package com.jitrace.app.organisation.importing;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.table.ColumnChoices;
 import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -34,10 +34,10 @@ class FileImportRepository {
     }
 
     /** The table as it is stored. */
-    static String content(Table table) throws UnreadableTable {
+    static String content(Table table) throws UnreadableTableException {
         String text = table.text();
         if (text.chars().mapToLong(FileImportRepository::bytesInStatement).sum() > CONTENT_BYTES_MAX) {
-            throw new UnreadableTable("table.too-much-text", CONTENT_BYTES_MAX >> 20);
+            throw new UnreadableTableException("table.too-much-text", CONTENT_BYTES_MAX >> 20);
         }
         return text;
     }
@@ -108,7 +108,7 @@ class FileImportRepository {
                         joined(leftOut)));
     }
 
-    void wrote(String id, ListOutcome.Stored stored) {
+    void wrote(String id, SaveResult.Stored stored) {
         update(
                 id,
                 Sql.of(

@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.importing;
 
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import java.util.function.Supplier;
 
 /** Ties a writer's transactions to its file and its job, so that a cancelled job writes no more, and a file is not written twice. */
@@ -9,12 +9,12 @@ public interface ImportRun {
     ImportRun DIRECT = new ImportRun() {};
 
     /** Wraps the work of the transaction that records the whole file. */
-    default ListOutcome whole(Supplier<ListOutcome> write) {
+    default SaveResult whole(Supplier<SaveResult> write) {
         return write.get();
     }
 
     /** Wraps the work of one of several transactions. After a restart, the check must recognise the rows that are written. */
-    default ListOutcome portion(Supplier<ListOutcome> write) {
+    default SaveResult portion(Supplier<SaveResult> write) {
         return write.get();
     }
 

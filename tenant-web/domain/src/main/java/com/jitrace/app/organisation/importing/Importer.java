@@ -4,10 +4,10 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +20,9 @@ public interface Importer {
     @FunctionalInterface
     interface Writer {
         /** For a check that has found a fault of the whole file. */
-        Writer NOTHING = run -> ListOutcome.Stored.NOTHING;
+        Writer NOTHING = run -> SaveResult.Stored.NOTHING;
 
-        ListOutcome write(ImportRun run);
+        SaveResult write(ImportRun run);
     }
 
     /** Also the kind of its jobs. */
@@ -35,9 +35,9 @@ public interface Importer {
         return true;
     }
 
-    Table read(byte[] bytes, ImportOptions options) throws UnreadableTable;
+    Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException;
 
-    List<FileField> fields(Table table, ImportOptions options) throws UnreadableTable;
+    List<FileField> fields(Table table, ImportOptions options) throws UnreadableTableException;
 
     /** What keeps a row from counting, if any of its cells says it. */
     default Set<RowMark> marks(FieldFile file, ImportOptions options) {
@@ -50,7 +50,7 @@ public interface Importer {
     }
 
     /** Reports each row's faults or effect, and stores nothing. The values of all columns are judged before, so a row may have a fault already. */
-    Writer check(FileCheck check) throws UnreadableTable;
+    Writer check(FileCheck check) throws UnreadableTableException;
 
     /** Whether a program may send a header without rows. */
     default boolean mayBeEmpty() {

@@ -2,11 +2,11 @@ package com.jitrace.app.organisation.importing;
 
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.table.ColumnChoices;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.MarkedCells;
 import com.jitrace.app.table.RowMark;
 import com.jitrace.app.table.RowStatus;
@@ -59,7 +59,8 @@ final class MarkCheck {
     /** It is no fault: a case holds many, and not all goods of a delivery need have codes. */
     private void noteLargerQuantity() {
         IntStream.range(0, file.table().header().size())
-                .filter(column -> Header.QUANTITY.or(Header.MOVED_QUANTITY).test(name(column)))
+                .filter(column ->
+                        ColumnHeader.QUANTITY.or(ColumnHeader.MOVED_QUANTITY).test(name(column)))
                 .forEach(column -> marked(column, Set.of(RowMark.MANY))
                         .findFirst()
                         .ifPresent(row ->

@@ -1,15 +1,15 @@
 package com.jitrace.app.organisation.importing;
 
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What one row of a file is about, and the values that it sets. */
-public record RowChange(Translated subject, List<ValueChange> values) {
+public record RowChange(BilingualText subject, List<ValueChange> values) {
 
-    public static final Translated NO_VALUE = new Translated("", "");
+    public static final BilingualText NO_VALUE = new BilingualText("", "");
 
     public enum RowEffect {
         ADD,
@@ -19,13 +19,13 @@ public record RowChange(Translated subject, List<ValueChange> values) {
     }
 
     /** @param before {@link #NO_VALUE} if the field had none */
-    public record ValueChange(String field, Translated before, Translated after) {}
+    public record ValueChange(String field, BilingualText before, BilingualText after) {}
 
     public static RowChange of(String subject) {
         return of(plain(subject));
     }
 
-    public static RowChange of(Translated subject) {
+    public static RowChange of(BilingualText subject) {
         return new RowChange(subject, List.of());
     }
 
@@ -33,7 +33,7 @@ public record RowChange(Translated subject, List<ValueChange> values) {
         return with(field, "", value);
     }
 
-    public RowChange with(String field, Translated value) {
+    public RowChange with(String field, BilingualText value) {
         return with(field, NO_VALUE, value);
     }
 
@@ -42,7 +42,7 @@ public record RowChange(Translated subject, List<ValueChange> values) {
     }
 
     /** A value that stays the same is left out. */
-    public RowChange with(String field, Translated before, Translated after) {
+    public RowChange with(String field, BilingualText before, BilingualText after) {
         return before.equals(after)
                 ? this
                 : new RowChange(
@@ -59,7 +59,7 @@ public record RowChange(Translated subject, List<ValueChange> values) {
         return all;
     }
 
-    private static Translated plain(String text) {
-        return new Translated(text, text);
+    private static BilingualText plain(String text) {
+        return new BilingualText(text, text);
     }
 }

@@ -1,10 +1,10 @@
 package com.jitrace.app.organisation.importing;
 
-import com.jitrace.app.limit.ReadingMemory;
-import com.jitrace.app.limit.Slots;
+import com.jitrace.app.limit.ReadMemoryBudget;
+import com.jitrace.app.limit.WorkSlots;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableSlots;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,20 +22,20 @@ final class TableSlot implements AutoCloseable {
     private static final int STORING_BYTES_PER_CHARACTER = 14;
     private static final int BYTES_PER_CELL = 4;
 
-    private final Slots.Slot slot;
-    private final Slots.Slot memory;
+    private final WorkSlots.Slot slot;
+    private final WorkSlots.Slot memory;
     private boolean taken = true;
 
-    private TableSlot(Slots.Slot slot, Slots.Slot memory) {
+    private TableSlot(WorkSlots.Slot slot, WorkSlots.Slot memory) {
         this.slot = slot;
         this.memory = memory;
     }
 
-    /** Throws {@link com.jitrace.app.limit.Busy}. */
+    /** Throws {@link com.jitrace.app.limit.NoFreeSlotException}. */
     static TableSlot forRequest() {
-        Slots.Slot slot = TableSlots.SLOTS.take();
+        WorkSlots.Slot slot = TableSlots.SLOTS.take();
         try {
-            return new TableSlot(slot, ReadingMemory.reserve(TableSlots.TABLE_HEAP_BYTES));
+            return new TableSlot(slot, ReadMemoryBudget.reserve(TableSlots.TABLE_HEAP_BYTES));
         } catch (RuntimeException busy) {
             slot.close();
             throw busy;
@@ -44,14 +44,14 @@ final class TableSlot implements AutoCloseable {
 
     /** A job may run for minutes, so it leaves the slots to requests. */
     static TableSlot forJob() {
-        return new TableSlot(() -> {}, ReadingMemory.await(TableSlots.TABLE_HEAP_BYTES));
+        return new TableSlot(() -> {}, ReadMemoryBudget.await(TableSlots.TABLE_HEAP_BYTES));
     }
 
     /** For a table that has just been read: refuses it if this server's heap is too small to check and store it. */
-    Table admitting(Table table) throws UnreadableTable {
+    Table admitting(Table table) throws UnreadableTableException {
         long bytes = heapBytes(table);
-        if (!ReadingMemory.isEnoughFor(bytes)) {
-            throw new UnreadableTable("table.small-heap", Math.ceilDiv(bytes, ReadingMemory.bytes()));
+        if (!ReadMemoryBudget.isEnoughFor(bytes)) {
+            throw new UnreadableTableException("table.small-heap", Math.ceilDiv(bytes, ReadMemoryBudget.bytes()));
         }
         return holding(table, bytes);
     }

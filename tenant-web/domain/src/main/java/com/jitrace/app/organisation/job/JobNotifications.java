@@ -1,9 +1,9 @@
 package com.jitrace.app.organisation.job;
 
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
@@ -11,13 +11,13 @@ import jakarta.enterprise.inject.Produces;
 @ApplicationScoped
 class JobNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying) {
-        return new Notifier("job-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("job-notifications", notificationCreator)
                 .on(JobEnded.TYPE, JobEnded.class, JobNotifications::message);
     }
 
     private static Notifier.Message message(JobEnded ended) {
-        return Addressees.person(ended.startedBy())
+        return NotificationRecipients.person(ended.startedBy())
                 .get(
                         ended.failed() ? "job.failed" : "job.done",
                         ended.kind() + " " + ended.subject(),

@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.job;
 
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -46,7 +46,7 @@ public class JobRepository {
                         Job.class)
                 .setParameter("at", createdAt)
                 .setParameter("id", jobId)
-                .setMaxResults(Jobs.ROWS_MAX)
+                .setMaxResults(JobService.ROWS_MAX)
                 .list();
     }
 
@@ -74,7 +74,7 @@ public class JobRepository {
         return Sql.of(
                         "SELECT IF(EXISTS (SELECT 1 FROM job WHERE state IN ('WAITING', 'RUNNING')), 0,"
                                 + " (SELECT COALESCE(MIN(result_until), ?) FROM job WHERE result_until > 0 AND result_file IS NOT NULL))",
-                        Chore.NEVER)
+                        ScheduledTask.NEVER)
                 .number(session);
     }
 

@@ -62,10 +62,10 @@ public final class JobRun {
         return file;
     }
 
-    /** Reports the progress; throws {@link Stopped} when the job must stop. It is cheap and can be called for every item. */
+    /** Reports the progress; throws {@link JobStoppedException} when the job must stop. It is cheap and can be called for every item. */
     public void progress(long done, long total) {
         if (Thread.currentThread().isInterrupted()) {
-            throw new Stopped("the system stops");
+            throw new JobStoppedException("the system stops");
         }
         long now = clock.millis();
         if (now - writtenAt < PROGRESS_MILLIS_MIN) {
@@ -73,18 +73,18 @@ public final class JobRun {
         }
         writtenAt = now;
         if (!ledger.write(done, total)) {
-            throw new Stopped("cancelled or taken over");
+            throw new JobStoppedException("cancelled or taken over");
         }
     }
 
     /**
-     * Makes sure that the job can no longer be cancelled or taken over, until the transaction ends; throws {@link Stopped} when that has happened
+     * Makes sure that the job can no longer be cancelled or taken over, until the transaction ends; throws {@link JobStoppedException} when that has happened
      * already. Call it first in a transaction whose decision is final.
      */
     public void passPointOfNoReturn() {
         Job stored = jobRepository.lock(job.id()).orElse(null);
         if (stored == null || !stored.isStartOf(job) || stored.isCancelAsked()) {
-            throw new Stopped("cancelled or taken over");
+            throw new JobStoppedException("cancelled or taken over");
         }
     }
 }

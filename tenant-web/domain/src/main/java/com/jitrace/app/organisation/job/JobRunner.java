@@ -16,33 +16,33 @@ import java.util.logging.Logger;
 class JobRunner {
     private static final Logger LOG = Logger.getLogger(JobRunner.class.getName());
 
-    private final JobLedger ledger;
+    private final JobStateRecorder jobStateRecorder;
     private final JobFolder folder;
-    private final JobHandlers handlers;
-    private final JobOwners owners;
+    private final JobHandlerRegistry jobHandlerRegistry;
+    private final JobOwnerContext jobOwnerContext;
     private final Clock clock;
     private final JobRepository jobRepository;
 
     @Inject
     JobRunner(
-            JobLedger ledger,
+            JobStateRecorder jobStateRecorder,
             JobFolder folder,
-            JobHandlers handlers,
-            JobOwners owners,
+            JobHandlerRegistry jobHandlerRegistry,
+            JobOwnerContext jobOwnerContext,
             Clock clock,
             JobRepository jobRepository) {
-        this.ledger = ledger;
+        this.jobStateRecorder = jobStateRecorder;
         this.folder = folder;
-        this.handlers = handlers;
-        this.owners = owners;
+        this.jobHandlerRegistry = jobHandlerRegistry;
+        this.jobOwnerContext = jobOwnerContext;
         this.clock = clock;
         this.jobRepository = jobRepository;
     }
 
     /** @param stopping whether the application stops; a job that fails then is started again after the restart */
     void run(OrganisationId organisation, Job job, BooleanSupplier stopping) {
-        if (!owners.runAsOwner(organisation, job, owner -> work(owner, job, stopping))) {
-            ledger.fail(organisation, job, "job.nobody", job.createdByName());
+        if (!jobOwnerContext.runAsOwner(organisation, job, owner -> work(owner, job, stopping))) {
+            jobStateRecorder.fail(organisation, job, "job.nobody", job.createdByName());
         }
     }
 
@@ -54,20 +54,20 @@ class JobRunner {
                 who,
                 folder.file(organisation, String.valueOf(job.resultFile())),
                 clock,
-                (done, total) -> ledger.progress(organisation, job, done, total));
+                (done, total) -> jobStateRecorder.progress(organisation, job, done, total));
         try {
-            JobResult ending = handlers.of(job.kind()).run(run);
+            JobResult ending = jobHandlerRegistry.of(job.kind()).run(run);
             if (ending instanceof JobResult.Finished finished) {
-                warnUnless(ledger.finish(organisation, job, finished), job);
+                warnUnless(jobStateRecorder.finish(organisation, job, finished), job);
             } else {
                 JobResult.NotDone not = (JobResult.NotDone) ending;
-                warnUnless(ledger.fail(organisation, job, not.code(), not.argument()), job);
+                warnUnless(jobStateRecorder.fail(organisation, job, not.code(), not.argument()), job);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (Stopped e) {
+        } catch (JobStoppedException e) {
             if (!stopping.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
-                warnUnless(ledger.cancel(organisation, job), job);
+                warnUnless(jobStateRecorder.cancel(organisation, job), job);
             }
         } catch (IOException | RuntimeException e) {
             if (!stopping.getAsBoolean()) {
@@ -79,7 +79,7 @@ class JobRunner {
     private void broken(OrganisationId organisation, Job job, Exception why) {
         String reference = UUID.randomUUID().toString().substring(0, 8);
         LOG.log(Level.SEVERE, "job " + job.id() + " of " + organisation + " failed, reference " + reference, why);
-        warnUnless(ledger.fail(organisation, job, "job.broken", reference), job);
+        warnUnless(jobStateRecorder.fail(organisation, job, "job.broken", reference), job);
     }
 
     private static void warnUnless(boolean written, Job job) {

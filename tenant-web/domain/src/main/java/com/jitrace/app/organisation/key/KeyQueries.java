@@ -22,7 +22,8 @@ class KeyQueries {
     }
 
     /** Seals some values after this key anew, and returns the last one's key; empty at the end. */
-    Optional<String> resealAfter(SealedColumn sealedColumn, String after, Sealing sealing, KeyEncryptionKey previous) {
+    Optional<String> resealAfter(
+            SealedColumn sealedColumn, String after, SecretSealer secretSealer, KeyEncryptionKey previous) {
         List<Row> rows = Sql.of(
                         "SELECT %1$s AS row_key, %2$s AS row_name, %3$s AS row_sealed FROM %4$s WHERE %5$s AND %1$s > ? ORDER BY %1$s LIMIT ? FOR UPDATE"
                                 .formatted(
@@ -41,7 +42,7 @@ class KeyQueries {
             Sql.of(
                             "UPDATE " + sealedColumn.table() + " SET " + sealedColumn.column() + " = ? WHERE "
                                     + sealedColumn.key() + " = ?",
-                            sealedColumn.resealed(row, sealing, previous),
+                            sealedColumn.resealed(row, secretSealer, previous),
                             row.key())
                     .execute(session);
         }

@@ -50,7 +50,8 @@ public class Keyring {
                 tenant.value(),
                 keyId,
                 publicKey(seed),
-                Wrapping.wrap(organisationKey(organisation), seed, organisation.value(), "party seed", partyId, random),
+                KeyWrapper.wrap(
+                        organisationKey(organisation), seed, organisation.value(), "party seed", partyId, random),
                 clock.millis());
         keyRepository.insert(added);
         return added;
@@ -63,7 +64,7 @@ public class Keyring {
 
     /** The Ed25519 seed (32 bytes) of a party's key; throws when this organisation has no such party. */
     public byte[] seed(OrganisationId organisation, PartyKey key) {
-        return Wrapping.unwrap(
+        return KeyWrapper.unwrap(
                 organisationKey(organisation), key.wrappedSeed(), organisation.value(), "party seed", key.partyId());
     }
 
@@ -78,20 +79,20 @@ public class Keyring {
 
     /** Wraps the key of a batch of codes for storage beside the batch. */
     public byte[] wrapBatchKey(OrganisationId organisation, String ref, byte[] batchKey) {
-        return Wrapping.wrap(organisationKey(organisation), batchKey, organisation.value(), "batch key", ref, random);
+        return KeyWrapper.wrap(organisationKey(organisation), batchKey, organisation.value(), "batch key", ref, random);
     }
 
     public byte[] unwrapBatchKey(OrganisationId organisation, String ref, byte[] wrapped) {
-        return Wrapping.unwrap(organisationKey(organisation), wrapped, organisation.value(), "batch key", ref);
+        return KeyWrapper.unwrap(organisationKey(organisation), wrapped, organisation.value(), "batch key", ref);
     }
 
     /** Wraps a secret of a connection; it opens only with the same kind and name. */
     public byte[] wrapSecret(OrganisationId organisation, String kind, String name, byte[] secret) {
-        return Wrapping.wrap(organisationKey(organisation), secret, organisation.value(), kind, name, random);
+        return KeyWrapper.wrap(organisationKey(organisation), secret, organisation.value(), kind, name, random);
     }
 
     public byte[] unwrapSecret(OrganisationId organisation, String kind, String name, byte[] wrapped) {
-        return Wrapping.unwrap(organisationKey(organisation), wrapped, organisation.value(), kind, name);
+        return KeyWrapper.unwrap(organisationKey(organisation), wrapped, organisation.value(), kind, name);
     }
 
     /** Wraps the organisation's key, if it has one, with the present key-encryption key. */
@@ -99,10 +100,10 @@ public class Keyring {
         OrganisationKey found =
                 keyRepository.findOrganisationKey(OrganisationKey.ONLY).orElse(null);
         if (found != null) {
-            byte[] key = Wrapping.unwrapWithEither(
+            byte[] key = KeyWrapper.unwrapWithEither(
                     previous.bytes(), kek.bytes(), found.wrapped(), organisation.value(), "organisation key", "");
             keyRepository.setWrappedKey(
-                    Wrapping.wrap(kek.bytes(), key, organisation.value(), "organisation key", "", random));
+                    KeyWrapper.wrap(kek.bytes(), key, organisation.value(), "organisation key", "", random));
         }
     }
 
@@ -116,11 +117,12 @@ public class Keyring {
         OrganisationKey found =
                 keyRepository.findOrganisationKey(OrganisationKey.ONLY).orElse(null);
         if (found != null) {
-            return Wrapping.unwrap(kek.bytes(), found.wrapped(), organisation.value(), "organisation key", "");
+            return KeyWrapper.unwrap(kek.bytes(), found.wrapped(), organisation.value(), "organisation key", "");
         }
         byte[] key = random();
         keyRepository.insert(new OrganisationKey(
-                Wrapping.wrap(kek.bytes(), key, organisation.value(), "organisation key", "", random), clock.millis()));
+                KeyWrapper.wrap(kek.bytes(), key, organisation.value(), "organisation key", "", random),
+                clock.millis()));
         return key;
     }
 

@@ -3,14 +3,14 @@ package com.jitrace.app.organisation.key;
 import java.util.List;
 
 /**
- * A column of the control database with values of {@link Sealing}.
+ * A column of the control database with values of {@link SecretSealer}.
  *
  * @param key the column of the primary key
  * @param name the column with the name under which a value is sealed
  * @param condition SQL for the rows that have a sealed value
  */
 record SealedColumn(String table, String key, String column, String kind, String name, String condition) {
-    /** A value in any other place would be lost with the key; {@code ReplacingKeyTest} looks for them. */
+    /** A value in any other place would be lost with the key; {@code MasterKeyRotationTest} looks for them. */
     static final List<SealedColumn> ALL = List.of(
             new SealedColumn("queued_mail", "id", "content", "letter", "address", "content <> ''"),
             new SealedColumn("factor", "id", "material", "app secret", "account_id", "kind = 'APP'"),
@@ -23,9 +23,9 @@ record SealedColumn(String table, String key, String column, String kind, String
         return new SealedColumn(table, key, column, kind, key, column + " <> ''");
     }
 
-    String resealed(KeyQueries.Row row, Sealing sealing, KeyEncryptionKey previous) {
+    String resealed(KeyQueries.Row row, SecretSealer secretSealer, KeyEncryptionKey previous) {
         try {
-            return sealing.reseal(previous, kind, row.name(), row.sealed());
+            return secretSealer.reseal(previous, kind, row.name(), row.sealed());
         } catch (IllegalStateException | IllegalArgumentException e) {
             throw new IllegalStateException("neither key opens row " + row.key() + " of the table " + table, e);
         }

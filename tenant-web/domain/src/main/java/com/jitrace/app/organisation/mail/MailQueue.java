@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.mail;
 
-import com.jitrace.app.organisation.key.Sealing;
-import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.organisation.key.SecretSealer;
+import com.jitrace.app.organisation.tenancy.IdGenerator;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -24,17 +24,22 @@ public class MailQueue {
     private static final int DAILY_AT_HOUR_UTC = 6;
 
     private final MailSettings settings;
-    private final Sealing sealing;
+    private final SecretSealer secretSealer;
     private final Clock clock;
-    private final Ids ids;
+    private final IdGenerator idGenerator;
     private final QueuedMailRepository queuedMailRepository;
 
     @Inject
-    MailQueue(MailSettings settings, Sealing sealing, Clock clock, Ids ids, QueuedMailRepository queuedMailRepository) {
+    MailQueue(
+            MailSettings settings,
+            SecretSealer secretSealer,
+            Clock clock,
+            IdGenerator idGenerator,
+            QueuedMailRepository queuedMailRepository) {
         this.settings = settings;
-        this.sealing = sealing;
+        this.secretSealer = secretSealer;
         this.clock = clock;
-        this.ids = ids;
+        this.idGenerator = idGenerator;
         this.queuedMailRepository = queuedMailRepository;
     }
 
@@ -44,7 +49,7 @@ public class MailQueue {
     }
 
     /** Key of a text that says why a person cannot have this letter sent now. */
-    public Optional<String> refusal(Recipient to, String kind) {
+    public Optional<String> refusal(MailRecipient to, String kind) {
         if (!isOpen()) {
             return Optional.of("mail.off");
         }
@@ -53,8 +58,8 @@ public class MailQueue {
         return lately < HOURLY_LETTERS_MAX ? Optional.empty() : Optional.of("mail.too-many");
     }
 
-    public void add(String organisationId, Letter letter) {
-        addOnce(ids.next(), organisationId, letter, false);
+    public void add(String organisationId, MailContent letter) {
+        addOnce(idGenerator.next(), organisationId, letter, false);
     }
 
     /**
@@ -63,9 +68,9 @@ public class MailQueue {
      * @param id up to 64 hex digits
      * @param daily whether it waits for the recipient's daily letter
      */
-    public void addOnce(String id, String organisationId, Letter letter, boolean daily) {
+    public void addOnce(String id, String organisationId, MailContent letter, boolean daily) {
         if (isOpen() && queuedMailRepository.find(id).isEmpty()) {
-            QueuedMail mail = new QueuedMail(id, organisationId, letter, sealing, clock.millis());
+            QueuedMail mail = new QueuedMail(id, organisationId, letter, secretSealer, clock.millis());
             if (daily) {
                 Duration hour = Duration.ofHours(DAILY_AT_HOUR_UTC);
                 mail.holdUntil(clock.instant()

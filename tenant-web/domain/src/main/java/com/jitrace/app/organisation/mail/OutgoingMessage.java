@@ -22,7 +22,7 @@ final class OutgoingMessage extends MimeMessage {
     private final String messageId;
     private boolean transmitted;
 
-    OutgoingMessage(QueuedMail mail, Letter letter, MailSettings settings) throws MessagingException {
+    OutgoingMessage(QueuedMail mail, MailContent letter, MailSettings settings) throws MessagingException {
         super(Session.getInstance(new Properties()));
         messageId = "<" + mail.id() + "@" + URI.create(settings.site()).getHost() + ">";
         setFrom(settings.from());
@@ -41,7 +41,7 @@ final class OutgoingMessage extends MimeMessage {
         saveChanges();
     }
 
-    private static MimeMultipart withPdf(MimeMultipart words, Letter.Pdf pdf) throws MessagingException {
+    private static MimeMultipart withPdf(MimeMultipart words, MailContent.Pdf pdf) throws MessagingException {
         MimeBodyPart body = new MimeBodyPart();
         body.setContent(words);
         MimeBodyPart file = new MimeBodyPart();

@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.mail;
 
 import com.jitrace.app.organisation.background.Backoff;
-import com.jitrace.app.organisation.key.Sealing;
+import com.jitrace.app.organisation.key.SecretSealer;
 import com.jitrace.app.text.Language;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -54,13 +54,13 @@ public class QueuedMail {
     @SuppressWarnings("NullAway.Init")
     protected QueuedMail() {}
 
-    QueuedMail(String id, String organisationId, Letter letter, Sealing sealing, long now) {
+    QueuedMail(String id, String organisationId, MailContent letter, SecretSealer secretSealer, long now) {
         this.id = id;
         this.organisationId = organisationId;
         this.address = letter.to().address();
         this.language = letter.to().language().stored();
         this.kind = letter.kind();
-        this.content = sealing.seal(
+        this.content = secretSealer.seal(
                 SEALED_AS,
                 address,
                 letter.link() + "\n" + String.join("\n", letter.paragraphs())
@@ -71,15 +71,15 @@ public class QueuedMail {
         this.dueAt = now;
     }
 
-    Letter letter(Sealing sealing) {
-        String[] parts = sealing.open(SEALED_AS, address, content).split(BEFORE_ATTACHMENT, -1);
+    MailContent letter(SecretSealer secretSealer) {
+        String[] parts = secretSealer.open(SEALED_AS, address, content).split(BEFORE_ATTACHMENT, -1);
         List<String> lines = parts[0].lines().toList();
-        return new Letter(
-                new Recipient(address, Language.ofStored(language)),
+        return new MailContent(
+                new MailRecipient(address, Language.ofStored(language)),
                 kind,
                 lines.getFirst(),
                 lines.subList(1, lines.size()),
-                parts.length > 1 ? Optional.of(new Letter.Pdf(parts[1], parts[2])) : Optional.empty());
+                parts.length > 1 ? Optional.of(new MailContent.Pdf(parts[1], parts[2])) : Optional.empty());
     }
 
     String id() {

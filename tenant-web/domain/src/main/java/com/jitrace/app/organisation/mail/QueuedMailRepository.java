@@ -69,13 +69,13 @@ public class QueuedMailRepository {
                 .list();
     }
 
-    SendingMail.Backlog backlog(long now) {
+    MailWorker.Backlog backlog(long now) {
         return Sql.of(
                         "SELECT COUNT(*) AS waiting, COALESCE(MIN(created_at), ?) AS oldest_at, COALESCE((SELECT fault FROM queued_mail WHERE state = 'WAITING' AND fault <> '' ORDER BY created_at LIMIT 1), '') AS first_fault FROM queued_mail WHERE state = 'WAITING'",
                         now)
                 .list(
                         session,
-                        row -> new SendingMail.Backlog(
+                        row -> new MailWorker.Backlog(
                                 row.getLong("waiting"),
                                 Duration.ofMillis(now - row.getLong("oldest_at")),
                                 row.getString("first_fault")))

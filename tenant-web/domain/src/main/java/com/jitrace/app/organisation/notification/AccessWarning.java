@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.notification;
 
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.event.DomainEvent;
 
 /**
@@ -18,6 +18,6 @@ public record AccessWarning(String kind, String argument, String link, String oc
 
     @Override
     public String key() {
-        return Secrets.sha256(kind + " " + occasion);
+        return SecretTokens.sha256(kind + " " + occasion);
     }
 }

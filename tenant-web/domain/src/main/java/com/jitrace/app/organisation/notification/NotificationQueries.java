@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.account.SecurityEvent;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -26,7 +26,7 @@ class NotificationQueries {
                         entry.accountId(),
                         entry.id(),
                         SIGN_INS_COMPARED_MAX)
-                .list(session, row -> new Caller(row.getString("address")).net());
-        return !known.isEmpty() && !known.contains(new Caller(entry.address()).net());
+                .list(session, row -> new RequestOrigin(row.getString("address")).net());
+        return !known.isEmpty() && !known.contains(new RequestOrigin(entry.address()).net());
     }
 }

@@ -1,8 +1,8 @@
 package com.jitrace.app.organisation.notification;
 
 import com.jitrace.app.organisation.event.DomainEvent;
+import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.util.Collections;
 import java.util.HashMap;
@@ -15,9 +15,9 @@ import java.util.function.Function;
  * The subscriber that turns events into notifications. A package says who gets which text for its events, and produces the result as a bean. Each has a
  * cursor of its own, so that one that waits for a partner's database holds up no other.
  */
-public final class Notifier implements Subscriber {
+public final class Notifier implements DomainEventListener {
     /** @param hourlyTopic events with the same topic share one notification in each hour */
-    public record Message(Addressees to, NewNotification content, Optional<String> hourlyTopic) {
+    public record Message(NotificationRecipients to, NewNotification content, Optional<String> hourlyTopic) {
         public Message onceAnHour(String topic) {
             return new Message(to, content, Optional.of(topic));
         }
@@ -39,13 +39,13 @@ public final class Notifier implements Subscriber {
     }
 
     private final String name;
-    private final Notifying notifying;
+    private final NotificationCreator notificationCreator;
     private final Map<String, Rule<StoredEvent>> rules = new HashMap<>();
 
     /** Its name is that of its stored cursor, so it never changes. */
-    public Notifier(String name, Notifying notifying) {
+    public Notifier(String name, NotificationCreator notificationCreator) {
         this.name = name;
-        this.notifying = notifying;
+        this.notificationCreator = notificationCreator;
     }
 
     public <E extends DomainEvent> Notifier on(String type, Class<E> record, Function<E, Message> message) {
@@ -77,7 +77,7 @@ public final class Notifier implements Subscriber {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         Optional.ofNullable(rules.get(event.type()))
                 .flatMap(rule -> rule.apply(organisation, event))
-                .ifPresent(message -> notifying.send(organisation, event, message));
+                .ifPresent(message -> notificationCreator.send(organisation, event, message));
         return Result.DONE;
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.partner;
 
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.regex.Pattern;
 
 /** What a brand notes about a partner; no partner sees it. Each text is one line, and may be "". */
@@ -13,7 +13,7 @@ public record PartnerDetails(String number, String contact, String phone, String
     public static PartnerDetails typed(
             String number, String contact, String phone, String address, String salesperson) {
         return new PartnerDetails(
-                line(Spelling.plain(number)), line(contact), line(phone), line(address), line(salesperson));
+                line(SpellingNormaliser.plain(number)), line(contact), line(phone), line(address), line(salesperson));
     }
 
     private static String line(String text) {

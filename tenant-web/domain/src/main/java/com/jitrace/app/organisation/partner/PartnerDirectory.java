@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.partner;
 
 import com.ibm.icu.text.Collator;
 import com.ibm.icu.text.RuleBasedCollator;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,13 +50,13 @@ public final class PartnerDirectory {
 
     /** Equal for two spellings of one name. */
     public static String nameKey(String name) {
-        String folded = Spelling.fold(name);
+        String folded = SpellingNormaliser.fold(name);
         return folded.isEmpty() ? name : folded;
     }
 
     /** Unlike names, numbers keep their punctuation: 1-23 is not 12-3. */
     public static String numberKey(String number) {
-        return Spelling.plain(number).toUpperCase(Locale.ROOT);
+        return SpellingNormaliser.plain(number).toUpperCase(Locale.ROOT);
     }
 
     private static String text(PartnerEntry entry) {
@@ -106,7 +106,7 @@ public final class PartnerDirectory {
         if (byParty.containsKey(text)) {
             return find(text).stream();
         }
-        List<String> words = Stream.of(Spelling.plain(text).split("\\s+"))
+        List<String> words = Stream.of(SpellingNormaliser.plain(text).split("\\s+"))
                 .map(PartnerDirectory::nameKey)
                 .toList();
         List<PartnerEntry> exact = called(text);

@@ -11,7 +11,7 @@ public record PartnerEntry(String party, String name, String parent, PartnerDeta
         return new PartnerEntry(party, name, parent, PartnerDetails.NONE);
     }
 
-    public Partners.Addressee asAddressee() {
-        return new Partners.Addressee(party, name, details.number());
+    public PartnerLookup.Addressee asAddressee() {
+        return new PartnerLookup.Addressee(party, name, details.number());
     }
 }

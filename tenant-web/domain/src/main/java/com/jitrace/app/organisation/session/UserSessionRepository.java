@@ -29,20 +29,20 @@ public class UserSessionRepository implements RestoredControlLinks {
     }
 
     void deleteUnseenSince(long since) {
-        session.createMutationQuery("delete from KeptSession s where s.seenAt < :oldest")
+        session.createMutationQuery("delete from UserSession s where s.seenAt < :oldest")
                 .setParameter("oldest", since)
                 .executeUpdate();
     }
 
-    void insert(KeptSession keptSession) {
+    void insert(UserSession keptSession) {
         session.persist(keptSession);
     }
 
-    Optional<KeptSession> findSession(String id) {
-        return Optional.ofNullable(session.find(KeptSession.class, id));
+    Optional<UserSession> findSession(String id) {
+        return Optional.ofNullable(session.find(UserSession.class, id));
     }
 
-    void delete(KeptSession kept) {
+    void delete(UserSession kept) {
         session.remove(kept);
     }
 

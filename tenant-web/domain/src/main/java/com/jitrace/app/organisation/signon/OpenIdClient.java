@@ -1,8 +1,8 @@
 package com.jitrace.app.organisation.signon;
 
-import com.jitrace.app.organisation.account.FederatedAccounts;
-import com.jitrace.app.organisation.credential.Secrets;
-import com.jitrace.app.organisation.signon.ProviderFault.Reason;
+import com.jitrace.app.organisation.account.FederatedAccountService;
+import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.signon.IdentityProviderException.Reason;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.JWKSet;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One conversation with a provider: discovery, the code flow with PKCE, and refresh (OpenID Connect Core 3.1 and 12). */
 final class OpenIdClient {
-    record Vouched(FederatedAccounts.Person person, String refreshToken) {}
+    record Vouched(FederatedAccountService.Person person, String refreshToken) {}
 
     private static final Set<JWSAlgorithm> SIGNATURES =
             Set.of(JWSAlgorithm.RS256, JWSAlgorithm.PS256, JWSAlgorithm.ES256);
@@ -53,17 +53,17 @@ final class OpenIdClient {
     private final IdentityProvider provider;
     private final OIDCProviderMetadata metadata;
 
-    OpenIdClient(ProviderCalls calls, IdentityProvider provider) throws ProviderFault {
+    OpenIdClient(ProviderCalls calls, IdentityProvider provider) throws IdentityProviderException {
         this.calls = calls;
         this.provider = provider;
         try {
             metadata = OIDCProviderMetadata.parse(calls.document(
                     new URI(provider.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration")));
         } catch (ParseException | URISyntaxException e) {
-            throw new ProviderFault(Reason.UNREADABLE, e);
+            throw new IdentityProviderException(Reason.UNREADABLE, e);
         }
         if (!metadata.getIssuer().getValue().equals(provider.issuer())) {
-            throw new ProviderFault(Reason.UNREADABLE);
+            throw new IdentityProviderException(Reason.UNREADABLE);
         }
         calls.allowed(metadata.getAuthorizationEndpointURI());
         calls.allowed(metadata.getTokenEndpointURI());
@@ -89,29 +89,29 @@ final class OpenIdClient {
     }
 
     static String state(URI back, String attempt) {
-        return Secrets.sha256("state " + back + " " + attempt);
+        return SecretTokens.sha256("state " + back + " " + attempt);
     }
 
     private static Nonce nonce(String attempt) {
-        return new Nonce(Secrets.sha256("nonce " + attempt));
+        return new Nonce(SecretTokens.sha256("nonce " + attempt));
     }
 
     private static CodeVerifier verifier(String attempt) {
-        return new CodeVerifier(Secrets.sha256("verifier " + attempt));
+        return new CodeVerifier(SecretTokens.sha256("verifier " + attempt));
     }
 
-    Vouched redeem(String code, URI back, String attempt) throws ProviderFault {
+    Vouched redeem(String code, URI back, String attempt) throws IdentityProviderException {
         OIDCTokens tokens =
                 tokens(request(new AuthorizationCodeGrant(new AuthorizationCode(code), back, verifier(attempt))));
         if (tokens.getIDToken() == null || tokens.getRefreshToken() == null) {
-            throw new ProviderFault(Reason.NO_REFRESH);
+            throw new IdentityProviderException(Reason.NO_REFRESH);
         }
         return new Vouched(
                 person(tokens, nonce(attempt)), tokens.getRefreshToken().getValue());
     }
 
     /** @param keep gets the next refresh token at once, because the old one may be spent although a later call fails */
-    Vouched refresh(String token, Consumer<String> keep) throws ProviderFault {
+    Vouched refresh(String token, Consumer<String> keep) throws IdentityProviderException {
         TokenRequest.Builder request = request(new RefreshTokenGrant(new RefreshToken(token)));
         OIDCTokens tokens = tokens(
                 provider.kind().repeatsScopeAtRefresh()
@@ -131,7 +131,7 @@ final class OpenIdClient {
                 grant);
     }
 
-    private OIDCTokens tokens(TokenRequest.Builder request) throws ProviderFault {
+    private OIDCTokens tokens(TokenRequest.Builder request) throws IdentityProviderException {
         HTTPResponse answer = calls.send(request.build().toHTTPRequest());
         try {
             if (answer.indicatesSuccess()) {
@@ -141,16 +141,17 @@ final class OpenIdClient {
             boolean ofClient = answer.getStatusCode() == HTTPResponse.SC_UNAUTHORIZED
                     ? !"invalid_grant".equals(error.getCode())
                     : "invalid_client".equals(error.getCode());
-            throw new ProviderFault(
+            throw new IdentityProviderException(
                     ofClient ? Reason.CLIENT : Reason.REFUSED,
                     Objects.toString(error.getCode(), "status " + answer.getStatusCode()) + " "
                             + Objects.toString(error.getDescription(), ""));
         } catch (ParseException e) {
-            throw new ProviderFault(Reason.UNREADABLE, e);
+            throw new IdentityProviderException(Reason.UNREADABLE, e);
         }
     }
 
-    private FederatedAccounts.Person person(OIDCTokens tokens, @Nullable Nonce nonce) throws ProviderFault {
+    private FederatedAccountService.Person person(OIDCTokens tokens, @Nullable Nonce nonce)
+            throws IdentityProviderException {
         try {
             PersonClaims claims = new PersonClaims(
                     provider, tokens.getIDToken() == null ? Map.of() : checked(tokens.getIDToken(), nonce));
@@ -162,16 +163,16 @@ final class OpenIdClient {
             HTTPResponse answer = calls.send(
                     new UserInfoRequest(metadata.getUserInfoEndpointURI(), tokens.getAccessToken()).toHTTPRequest());
             if (!answer.indicatesSuccess()) {
-                throw new ProviderFault(Reason.REFUSED, "UserInfo answered " + answer.getStatusCode());
+                throw new IdentityProviderException(Reason.REFUSED, "UserInfo answered " + answer.getStatusCode());
             }
             return claims.with(answer.getBodyAsJSONObject()).person();
         } catch (ParseException | java.text.ParseException | BadJOSEException | JOSEException e) {
-            throw new ProviderFault(Reason.UNREADABLE, e);
+            throw new IdentityProviderException(Reason.UNREADABLE, e);
         }
     }
 
     private Map<String, Object> checked(JWT token, @Nullable Nonce nonce)
-            throws ProviderFault, java.text.ParseException, BadJOSEException, JOSEException {
+            throws IdentityProviderException, java.text.ParseException, BadJOSEException, JOSEException {
         try {
             return validator(token, calls.document(metadata.getJWKSetURI()))
                     .validate(token, nonce)

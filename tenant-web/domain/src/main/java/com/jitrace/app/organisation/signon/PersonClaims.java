@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.signon;
 
-import com.jitrace.app.organisation.account.FederatedAccounts;
-import com.jitrace.app.organisation.signon.ProviderFault.Reason;
+import com.jitrace.app.organisation.account.FederatedAccountService;
+import com.jitrace.app.organisation.signon.IdentityProviderException.Reason;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,9 +11,9 @@ import java.util.Optional;
 /** What a provider says about a person, from a checked ID token, from UserInfo, or from both. */
 record PersonClaims(IdentityProvider provider, Map<String, Object> claims) {
     /** UserInfo counts only for the subject of the ID token (OpenID Connect Core 5.3.2). */
-    PersonClaims with(Map<String, Object> userInfo) throws ProviderFault {
+    PersonClaims with(Map<String, Object> userInfo) throws IdentityProviderException {
         if (text("sub").filter(subject -> !subject.equals(userInfo.get("sub"))).isPresent()) {
-            throw new ProviderFault(Reason.UNREADABLE, "UserInfo is about another subject");
+            throw new IdentityProviderException(Reason.UNREADABLE, "UserInfo is about another subject");
         }
         Map<String, Object> both = new HashMap<>(userInfo);
         both.putAll(claims);
@@ -44,12 +44,12 @@ record PersonClaims(IdentityProvider provider, Map<String, Object> claims) {
                 && elsewhere.containsKey(provider.groupClaim());
     }
 
-    FederatedAccounts.Person person() throws ProviderFault {
-        String subject = text("sub").orElseThrow(() -> new ProviderFault(Reason.NO_REFRESH));
-        List<String> groups = groups().orElseThrow(
-                        () -> new ProviderFault(hasTooManyGroups() ? Reason.TOO_MANY_GROUPS : Reason.NO_GROUPS));
+    FederatedAccountService.Person person() throws IdentityProviderException {
+        String subject = text("sub").orElseThrow(() -> new IdentityProviderException(Reason.NO_REFRESH));
+        List<String> groups = groups().orElseThrow(() ->
+                new IdentityProviderException(hasTooManyGroups() ? Reason.TOO_MANY_GROUPS : Reason.NO_GROUPS));
         String login = text("preferred_username").or(() -> text("email")).orElse(subject);
-        return new FederatedAccounts.Person(
+        return new FederatedAccountService.Person(
                 provider.issuer() + " " + subject, login, text("name").orElse(login), provider.roles(groups));
     }
 

@@ -2,9 +2,9 @@ package com.jitrace.app.organisation.signon;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.organisation.signon.ProviderFault.Reason;
+import com.jitrace.app.organisation.signon.IdentityProviderException.Reason;
 import com.jitrace.app.outbound.OutboundAnswer;
-import com.jitrace.app.outbound.OutboundFailure;
+import com.jitrace.app.outbound.OutboundException;
 import com.jitrace.app.outbound.OutboundGuard;
 import com.jitrace.app.outbound.OutboundPolicy;
 import com.jitrace.app.outbound.OutboundRequest;
@@ -46,16 +46,16 @@ final class ProviderCalls {
     }
 
     /** The discovery document or the keys. */
-    String document(URI address) throws ProviderFault {
+    String document(URI address) throws IdentityProviderException {
         String known = documents.getIfPresent(address);
         return known != null ? known : freshDocument(address);
     }
 
-    String freshDocument(URI address) throws ProviderFault {
+    String freshDocument(URI address) throws IdentityProviderException {
         HTTPResponse answer = send(new HTTPRequest(HTTPRequest.Method.GET, allowed(address)));
         String body = Objects.requireNonNullElse(answer.getBody(), "").strip();
         if (!answer.indicatesSuccess() || !body.startsWith("{")) {
-            throw new ProviderFault(
+            throw new IdentityProviderException(
                     Reason.UNREADABLE, address + " gave no document, with status " + answer.getStatusCode());
         }
         documents.put(address, body);
@@ -70,14 +70,14 @@ final class ProviderCalls {
         return address != null && settings.allows(address);
     }
 
-    URI allowed(@Nullable URI address) throws ProviderFault {
+    URI allowed(@Nullable URI address) throws IdentityProviderException {
         if (address == null || !allows(address)) {
-            throw new ProviderFault(Reason.NOT_ALLOWED, String.valueOf(address));
+            throw new IdentityProviderException(Reason.NOT_ALLOWED, String.valueOf(address));
         }
         return address;
     }
 
-    HTTPResponse send(HTTPRequest request) throws ProviderFault {
+    HTTPResponse send(HTTPRequest request) throws IdentityProviderException {
         allowed(request.getURI());
         take(own);
         try {
@@ -87,29 +87,29 @@ final class ProviderCalls {
         }
     }
 
-    private HTTPResponse sendInTurn(HTTPRequest request) throws ProviderFault {
+    private HTTPResponse sendInTurn(HTTPRequest request) throws IdentityProviderException {
         take(ofServer);
         try {
             HTTPResponse answer = throughGuard(request);
             if (answer.getStatusCode() >= HTTPResponse.SC_SERVER_ERROR || answer.getStatusCode() == TOO_MANY) {
-                throw new ProviderFault(Reason.SILENT, "status " + answer.getStatusCode());
+                throw new IdentityProviderException(Reason.SILENT, "status " + answer.getStatusCode());
             }
             return answer;
         } catch (IOException e) {
-            throw new ProviderFault(Reason.SILENT, e);
+            throw new IdentityProviderException(Reason.SILENT, e);
         } finally {
             ofServer.release();
         }
     }
 
-    private static void take(Semaphore calls) throws ProviderFault {
+    private static void take(Semaphore calls) throws IdentityProviderException {
         if (!calls.tryAcquire()) {
-            throw new ProviderFault(Reason.SILENT, "too many calls wait for an answer");
+            throw new IdentityProviderException(Reason.SILENT, "too many calls wait for an answer");
         }
     }
 
     /** The address has passed {@link #allowed}, so the operators have listed its server. */
-    private static HTTPResponse throughGuard(HTTPRequest request) throws OutboundFailure {
+    private static HTTPResponse throughGuard(HTTPRequest request) throws OutboundException {
         Map<String, String> headers = new HashMap<>(Map.of("Accept", "application/json, */*"));
         request.getHeaderMap().forEach((name, values) -> headers.put(name, String.join(", ", values)));
         byte[] body = Objects.requireNonNullElse(request.getBody(), "").getBytes(StandardCharsets.UTF_8);

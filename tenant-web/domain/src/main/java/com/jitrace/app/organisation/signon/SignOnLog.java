@@ -3,7 +3,7 @@ package com.jitrace.app.organisation.signon;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.notification.AccessWarning;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -17,14 +17,14 @@ import java.time.LocalDate;
 class SignOnLog {
     private final SecurityLog log;
     private final Databases databases;
-    private final Events events;
+    private final EventPublisher eventPublisher;
     private final Clock clock;
 
     @Inject
-    SignOnLog(SecurityLog log, Databases databases, Events events, Clock clock) {
+    SignOnLog(SecurityLog log, Databases databases, EventPublisher eventPublisher, Clock clock) {
         this.log = log;
         this.databases = databases;
-        this.events = events;
+        this.eventPublisher = eventPublisher;
         this.clock = clock;
     }
 
@@ -32,15 +32,15 @@ class SignOnLog {
         log.record(who, SecurityEvent.Kind.SIGN_IN, provider.issuer());
     }
 
-    void failed(OrganisationId organisation, ProviderFault fault) {
-        if (fault.reason() == ProviderFault.Reason.CLIENT) {
+    void failed(OrganisationId organisation, IdentityProviderException fault) {
+        if (fault.reason() == IdentityProviderException.Reason.CLIENT) {
             AccessWarning warning = new AccessWarning(
                     "security.provider-client",
                     fault.detail(),
                     "/console/team.xhtml",
                     LocalDate.now(clock).toString());
             databases.inTransaction(organisation, () -> {
-                events.publish(warning);
+                eventPublisher.publish(warning);
                 return true;
             });
         }

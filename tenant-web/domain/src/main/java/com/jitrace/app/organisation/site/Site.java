@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.site;
 
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.Locale;
 
 /**
@@ -36,7 +36,7 @@ public record Site(
 
     /** What tells it from the other sites of its organisation. */
     String key() {
-        return String.join(" ", party, region, Spelling.plain(city), Spelling.plain(name))
+        return String.join(" ", party, region, SpellingNormaliser.plain(city), SpellingNormaliser.plain(name))
                 .toLowerCase(Locale.ROOT);
     }
 

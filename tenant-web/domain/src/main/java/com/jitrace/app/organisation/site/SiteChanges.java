@@ -4,10 +4,10 @@ import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerEntry;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.ListOutcome;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.table.SaveResult;
+import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -113,7 +113,7 @@ final class SiteChanges {
                 old.id(),
                 row.partner().isEmpty() ? old.party() : typed.party(),
                 row.kind().isEmpty() ? old.kind() : typed.kind(),
-                Spelling.keeping(old.name(), typed.name()),
+                SpellingNormaliser.keeping(old.name(), typed.name()),
                 typed.region(),
                 typed.city().isEmpty() ? old.city() : typed.city(),
                 row.gln().isEmpty() ? old.gln() : typed.gln(),
@@ -177,7 +177,7 @@ final class SiteChanges {
                         "region",
                         "sites.region-bad",
                         typed,
-                        Translated.by(language ->
+                        BilingualText.by(language ->
                                 Texts.in(language).say("sites.region-choices", place.choicesAsTyped(language))));
     }
 
@@ -185,12 +185,12 @@ final class SiteChanges {
         return changed;
     }
 
-    ListOutcome outcome() {
-        if (faults.isEmpty() && byId.size() > ManagingSites.SITES_MAX) {
-            return ListOutcome.NotStored.of("", "sites.too-many", ManagingSites.SITES_MAX);
+    SaveResult outcome() {
+        if (faults.isEmpty() && byId.size() > SiteService.SITES_MAX) {
+            return SaveResult.NotStored.of("", "sites.too-many", SiteService.SITES_MAX);
         }
         return faults.isEmpty()
-                ? new ListOutcome.Stored(List.copyOf(lines.keySet()), added, changed.size() - added, List.of())
-                : new ListOutcome.NotStored(faults);
+                ? new SaveResult.Stored(List.copyOf(lines.keySet()), added, changed.size() - added, List.of())
+                : new SaveResult.NotStored(faults);
     }
 }

@@ -1,10 +1,10 @@
 package com.jitrace.app.organisation.site;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ public record SiteForm(
         city = oneLine(city);
         region = region.strip();
         // as a number in a spreadsheet; one that has lost digits stays too short
-        gln = Spelling.plain(gln).replaceAll("[.,]0{1,2}$|[' ]|[.,](?=[0-9]{3}\\b)", "");
+        gln = SpellingNormaliser.plain(gln).replaceAll("[.,]0{1,2}$|[' ]|[.,](?=[0-9]{3}\\b)", "");
         link = link.strip();
         partner = partner.strip();
     }
@@ -52,7 +52,7 @@ public record SiteForm(
         return new SiteForm(
                 name.isEmpty() ? site.name() : name,
                 kind,
-                samePlace ? Areas.onChain(site.region()) : region,
+                samePlace ? AreaHierarchy.onChain(site.region()) : region,
                 city,
                 gln,
                 link,
@@ -76,7 +76,7 @@ public record SiteForm(
     Optional<Site.Kind> knownKind() {
         return Stream.of(Site.Kind.values())
                 .filter(one -> Objects.requireNonNull(KINDS.get(one))
-                        .matcher(Spelling.fold(kind))
+                        .matcher(SpellingNormaliser.fold(kind))
                         .matches())
                 .findFirst();
     }

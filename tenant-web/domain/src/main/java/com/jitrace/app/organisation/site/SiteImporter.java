@@ -6,16 +6,16 @@ import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
-import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.text.BilingualText;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -34,24 +34,24 @@ public class SiteImporter implements Importer {
     private static final Predicate<String> OF_BRAND = FileField.titled("sites.by-brand");
 
     private static final List<FileField> FIELDS = List.of(
-            FileField.of("name", Header.NAME, Header.SITE)
+            FileField.of("name", ColumnHeader.NAME, ColumnHeader.SITE)
                     .exportedAs("sites.site")
                     .required(),
-            FileField.of("kind", Header.TYPE),
-            FileField.of("country", Header.COUNTRY),
-            FileField.of("region", Header.REGION),
-            FileField.of("city", Header.CITY),
-            FileField.of("address", Header.ADDRESS).firstWith(cell -> !cell.isEmpty()),
-            FileField.of("gln", Header.GLN),
-            FileField.of("link", Header.LINK, Header.WEBSITE),
-            FileField.of("partner", Header.PARTNER, Header.DISTRIBUTOR),
+            FileField.of("kind", ColumnHeader.TYPE),
+            FileField.of("country", ColumnHeader.COUNTRY),
+            FileField.of("region", ColumnHeader.REGION),
+            FileField.of("city", ColumnHeader.CITY),
+            FileField.of("address", ColumnHeader.ADDRESS).firstWith(cell -> !cell.isEmpty()),
+            FileField.of("gln", ColumnHeader.GLN),
+            FileField.of("link", ColumnHeader.LINK, ColumnHeader.WEBSITE),
+            FileField.of("partner", ColumnHeader.PARTNER, ColumnHeader.DISTRIBUTOR),
             FileField.of(STATE));
 
-    private final ManagingSites managing;
+    private final SiteService siteService;
 
     @Inject
-    SiteImporter(ManagingSites managing) {
-        this.managing = managing;
+    SiteImporter(SiteService siteService) {
+        this.siteService = siteService;
     }
 
     @Override
@@ -65,7 +65,7 @@ public class SiteImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
     }
 
@@ -83,15 +83,15 @@ public class SiteImporter implements Importer {
     public Writer check(FileCheck check) {
         List<FieldRow> rows =
                 check.wholeRows().stream().filter(row -> !skips(check, row)).toList();
-        SiteChanges draft = managing.draft();
+        SiteChanges draft = siteService.draft();
         for (FieldRow row : rows) {
             draft.addRow(row.line(), form(row))
                     .ifPresent(change -> check.row(row.line(), change.before().isEmpty(), describe(change, draft)));
         }
-        if (draft.outcome() instanceof ListOutcome.NotStored not) {
+        if (draft.outcome() instanceof SaveResult.NotStored not) {
             not.faults().forEach(check::fault);
         }
-        return run -> managing.change(changes -> rows.forEach(row -> changes.addRow(row.line(), form(row))), run);
+        return run -> siteService.change(changes -> rows.forEach(row -> changes.addRow(row.line(), form(row))), run);
     }
 
     /** The console's export also has closed sites, which a row would open again, and those that only a brand can change. */
@@ -126,16 +126,16 @@ public class SiteImporter implements Importer {
                         before.map(site -> texts(site, draft)).orElse(Map.of("name", after.name())),
                         texts(after, draft));
         return before.filter(Site::closed).isPresent()
-                ? described.with("status", Translated.of("sites.is-closed"), Translated.of("sites.is-open"))
+                ? described.with("status", BilingualText.of("sites.is-closed"), BilingualText.of("sites.is-open"))
                 : described;
     }
 
-    private static Translated kindOf(Site site) {
-        return Translated.of("sites.kind." + site.kind());
+    private static BilingualText kindOf(Site site) {
+        return BilingualText.of("sites.kind." + site.kind());
     }
 
-    private static Translated regionOf(Site site) {
-        return Translated.by(language -> Regions.name(site.region(), language));
+    private static BilingualText regionOf(Site site) {
+        return BilingualText.by(language -> Regions.name(site.region(), language));
     }
 
     private static Map<String, String> texts(Site site, SiteChanges draft) {

@@ -3,8 +3,8 @@ package com.jitrace.app.organisation.site;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.FeatureUse;
+import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -25,18 +25,18 @@ import java.util.function.Predicate;
 @ApplicationScoped
 public class SiteQueries {
     private final Databases databases;
-    private final Partnerships partnerships;
+    private final PartnershipService partnershipService;
     private final SiteRepository siteRepository;
     private final ConsoleZoneRepository consoleZoneRepository;
 
     @Inject
     SiteQueries(
             Databases databases,
-            Partnerships partnerships,
+            PartnershipService partnershipService,
             SiteRepository siteRepository,
             ConsoleZoneRepository consoleZoneRepository) {
         this.databases = databases;
-        this.partnerships = partnerships;
+        this.partnershipService = partnershipService;
         this.siteRepository = siteRepository;
         this.consoleZoneRepository = consoleZoneRepository;
     }
@@ -45,7 +45,10 @@ public class SiteQueries {
     public List<Site> all(OrganisationId self) {
         List<Site> own = databases.inTransaction(self, siteRepository::all);
         return withListed(
-                own, self, party -> partnerships.state(party) == PartnershipState.ACTIVE, siteRepository::listedFor);
+                own,
+                self,
+                party -> partnershipService.state(party) == PartnershipState.ACTIVE,
+                siteRepository::listedFor);
     }
 
     /** One of the organisation's own sites that is open, by its id or its GLN. What it keeps itself goes before what a brand lists. */
@@ -58,7 +61,7 @@ public class SiteQueries {
 
     /** The open site with this id or GLN that each brand lists for it. Empty if it handles the goods of one brand only, or the site counts for any brand. */
     public Map<OrganisationId, Site> byBrand(OrganisationId self, String idOrGln) {
-        List<Party> parties = partnerships.lasting(self);
+        List<Party> parties = partnershipService.lasting(self);
         Map<OrganisationId, Site> sites = new HashMap<>();
         if (parties.size() > 1) {
             parties.forEach(party -> listed(party, id -> siteRepository.openListedFor(id, idOrGln))
@@ -82,7 +85,7 @@ public class SiteQueries {
 
     private boolean isOnlyActive(Party party, List<Party> parties) {
         return parties.stream()
-                .filter(one -> partnerships.state(one) == PartnershipState.ACTIVE)
+                .filter(one -> partnershipService.state(one) == PartnershipState.ACTIVE)
                 .toList()
                 .equals(List.of(party));
     }
@@ -109,7 +112,7 @@ public class SiteQueries {
     private List<Site> withListed(
             List<Site> own, OrganisationId self, Predicate<Party> counts, Function<String, List<Site>> query) {
         List<Site> all = new ArrayList<>(own);
-        for (Party party : partnerships.lasting(self)) {
+        for (Party party : partnershipService.lasting(self)) {
             if (!party.tenant().equals(self) && counts.test(party)) {
                 listed(party, query).forEach(site -> all.add(site.seenByItsPartner()));
             }

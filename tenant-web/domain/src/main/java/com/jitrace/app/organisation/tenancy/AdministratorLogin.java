@@ -1,7 +1,7 @@
 package com.jitrace.app.organisation.tenancy;
 
 /**
- * The database login that creates databases, roles and tables. Only {@link Provisioning} uses it, never the connection pool.
+ * The database login that creates databases, roles and tables. Only {@link DatabaseProvisioner} uses it, never the connection pool.
  *
  * @param url JDBC URL of the server without a database, ending in "/"
  * @param options further URL parameters, for example for TLS, without a leading "?"; or ""

@@ -11,7 +11,7 @@ final class CommitGate {
 
     private CommitGate() {}
 
-    static void pass(Transaction transaction, Placement placement) {
+    static void pass(Transaction transaction, DatabasePlacement placement) {
         if (placement.server() != DatabaseServers.FIRST && transaction.hasChanges()) {
             share(transaction.session());
         }

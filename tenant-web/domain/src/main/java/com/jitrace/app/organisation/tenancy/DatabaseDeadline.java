@@ -63,7 +63,7 @@ public final class DatabaseDeadline implements AutoCloseable {
     /** Its exception is unchecked, because Hibernate would write two lines to the log for each scan. */
     Connection borrow(int server, ServerPool pool) {
         if (hasFailed(server)) {
-            throw new NoConnection("database server " + server + " has just failed").unchecked();
+            throw new NoConnectionException("database server " + server + " has just failed").unchecked();
         }
         try {
             Connection connection = pool.borrowWithin(limit);
@@ -75,7 +75,7 @@ public final class DatabaseDeadline implements AutoCloseable {
             return limited(server, connection);
         } catch (SQLException e) {
             failedServers.set(server);
-            throw new NoConnection(String.valueOf(e.getMessage()), e).unchecked();
+            throw new NoConnectionException(String.valueOf(e.getMessage()), e).unchecked();
         }
     }
 

@@ -45,7 +45,7 @@ public class Organisation {
         this.createdAt = createdAt;
     }
 
-    void becomeBrand(Newcomer who) {
+    void becomeBrand(NewBrand who) {
         kind = Kind.BRAND;
         name = who.name();
         domain = who.domain();

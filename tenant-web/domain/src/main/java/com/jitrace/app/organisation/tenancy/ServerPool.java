@@ -55,12 +55,13 @@ final class ServerPool {
         try {
             return InitialContext.doLookup(name);
         } catch (NamingException e) {
-            throw new NoConnection("the connection pool " + name + " is not defined on this server", e).unchecked();
+            throw new NoConnectionException("the connection pool " + name + " is not defined on this server", e)
+                    .unchecked();
         }
     }
 
     /** Only one thread at a time waits for a further server that has failed, so that the other servers' organisations still find threads. */
-    Connection borrow() throws NoConnection {
+    Connection borrow() throws NoConnectionException {
         if (!failing || server == DatabaseServers.FIRST) {
             return connect();
         } else if (!retrying.tryLock()) {
@@ -79,7 +80,7 @@ final class ServerPool {
      * Borrows on another thread, because nothing can end the pool's test of a connection to a silent server. Once a wait has run out, callers fail
      * at once, and only start a further attempt now and then.
      */
-    Connection borrowWithin(Duration limit) throws NoConnection {
+    Connection borrowWithin(Duration limit) throws NoConnectionException {
         if (silent) {
             long last = triedAt.get();
             if (System.nanoTime() - last > limit.toNanos() && triedAt.compareAndSet(last, System.nanoTime())) {
@@ -91,7 +92,7 @@ final class ServerPool {
         try {
             return await(attempt, limit);
         } catch (ExecutionException e) {
-            throw new NoConnection(String.valueOf(e.getMessage()), e);
+            throw new NoConnectionException(String.valueOf(e.getMessage()), e);
         } catch (TimeoutException e) {
             silent = !isServing(limit);
         } catch (InterruptedException e) {
@@ -138,12 +139,12 @@ final class ServerPool {
         return result;
     }
 
-    private NoConnection noAnswer() {
-        return new NoConnection("database server " + server + " does not answer");
+    private NoConnectionException noAnswer() {
+        return new NoConnectionException("database server " + server + " does not answer");
     }
 
     /** The pool reports a database that is away, and its own exhaustion, without an SQL state. */
-    private Connection connect() throws NoConnection {
+    private Connection connect() throws NoConnectionException {
         if (silent && waiting.get() >= WAITING_MAX) {
             throw noAnswer();
         }
@@ -155,7 +156,7 @@ final class ServerPool {
             return connection;
         } catch (SQLException e) {
             failing = true;
-            throw new NoConnection("database server " + server + ": " + e.getMessage(), e);
+            throw new NoConnectionException("database server " + server + ": " + e.getMessage(), e);
         } finally {
             waiting.decrementAndGet();
         }

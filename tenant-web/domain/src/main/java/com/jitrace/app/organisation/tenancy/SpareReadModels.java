@@ -16,32 +16,33 @@ public class SpareReadModels {
     private static final int SWAP_WAIT_SECONDS_MAX = 1;
 
     private final Databases databases;
-    private final Provisioning provisioning;
-    private final Placements placements;
+    private final DatabaseProvisioner databaseProvisioner;
+    private final DatabasePlacements databasePlacements;
 
     @Inject
-    SpareReadModels(Databases databases, Provisioning provisioning, Placements placements) {
+    SpareReadModels(
+            Databases databases, DatabaseProvisioner databaseProvisioner, DatabasePlacements databasePlacements) {
         this.databases = databases;
-        this.provisioning = provisioning;
-        this.placements = placements;
+        this.databaseProvisioner = databaseProvisioner;
+        this.databasePlacements = databasePlacements;
     }
 
     /** Gives the work a spare read model, and drops it afterwards. Meanwhile the organisation's database is neither moved nor migrated. */
     public void with(OrganisationId organisation, Consumer<Spare> work) {
-        Placement inUse = placements.read(organisation);
-        Placement beside = new Placement(inUse.database() + "spare", inUse.server(), inUse.moves());
-        try (Connection connection = provisioning.connect(inUse);
+        DatabasePlacement inUse = databasePlacements.read(organisation);
+        DatabasePlacement beside = new DatabasePlacement(inUse.database() + "spare", inUse.server(), inUse.moves());
+        try (Connection connection = databaseProvisioner.connect(inUse);
                 Statement statement = connection.createStatement()) {
-            Provisioning.lockAgainstMoves(connection);
+            DatabaseProvisioner.lockAgainstMoves(connection);
             // a crash may have left one
-            provisioning.discard(beside);
+            databaseProvisioner.discard(beside);
             try {
-                provisioning.createWithRole(beside);
+                databaseProvisioner.createWithRole(beside);
                 Spare spare = new Spare(organisation, beside, statement);
                 spare.createTables();
                 work.accept(spare);
             } finally {
-                provisioning.discard(beside);
+                databaseProvisioner.discard(beside);
             }
         } catch (SQLException e) {
             throw new IllegalStateException("no spare read model could be made for " + inUse.tenant(), e);
@@ -51,11 +52,12 @@ public class SpareReadModels {
     /** It has the tables of the read model and no others, all without rows. */
     public final class Spare {
         private final OrganisationId organisation;
-        private final Placement placement;
+        private final DatabasePlacement placement;
         private final Statement administrator;
         private final List<String> tables;
 
-        private Spare(OrganisationId organisation, Placement placement, Statement administrator) throws SQLException {
+        private Spare(OrganisationId organisation, DatabasePlacement placement, Statement administrator)
+                throws SQLException {
             this.organisation = organisation;
             this.placement = placement;
             this.administrator = administrator;
@@ -86,7 +88,7 @@ public class SpareReadModels {
                         .collect(Collectors.joining(", ", "RENAME TABLE ", "")));
                 return true;
             } catch (SQLException e) {
-                if (LostRace.isIn(e)) {
+                if (TransactionConflict.isIn(e)) {
                     return false;
                 }
                 throw new IllegalStateException("the read model of " + organisation + " could not be replaced", e);

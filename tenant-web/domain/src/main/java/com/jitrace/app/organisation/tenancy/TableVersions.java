@@ -12,7 +12,7 @@ final class TableVersions {
 
     /** Empty in the control database. */
     static Map<String, Long> read(Session session) {
-        return Placement.CONTROL.tenant().equals(session.getTenantIdentifierValue())
+        return DatabasePlacement.CONTROL.tenant().equals(session.getTenantIdentifierValue())
                 ? Map.of()
                 : Sql.of("SELECT name, version FROM table_version").sums(session);
     }

@@ -23,7 +23,7 @@ import org.hibernate.service.UnknownUnwrapTypeException;
 public final class TenantConnectionProvider implements MultiTenantConnectionProvider<String> {
     private static final long serialVersionUID = 1L;
 
-    /** As {@link Placement#tenant} writes it. */
+    /** As {@link DatabasePlacement#tenant} writes it. */
     private static final Pattern TENANT = Pattern.compile("([a-z0-9]{3,32})(?:@([0-9]{1,2}))?");
 
     private static final AtomicInteger LENT = new AtomicInteger();

@@ -13,7 +13,7 @@
  *   <li>The shared <strong>control database</strong> holds accounts, organisations, party ids, the brand of each batch
  *       of codes, the organisations that each block concerns, and each organisation's database server. Each server has
  *       its own pool. A web node caches a database's location, and looks it up again if the tables are not there.
- *   <li>Only {@code Provisioning} has the database administrator's connection, with which it creates databases, roles
+ *   <li>Only {@code DatabaseProvisioner} has the database administrator's connection, with which it creates databases, roles
  *       and tables. A new database is copied from the first one that this version migrated from scratch. Older
  *       databases are migrated on first use or in the background.
  *   <li>Database names have 26 characters, because MySQL limits role names to 32.

@@ -3,7 +3,7 @@ package com.jitrace.app.passport.author;
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.passport.format.PassportChange;
-import com.jitrace.app.passport.subject.Granularity;
+import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.version.VersionCommitter;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -36,7 +36,7 @@ public record PassportAuthor(
     }
 
     boolean covers(PassportSubject subject) {
-        return permit.map(one -> (one.modelsAndLots() || subject.granularity() == Granularity.ITEM)
+        return permit.map(one -> (one.modelsAndLots() || subject.granularity() == PassportGranularity.ITEM)
                         && authorisations.stream().anyMatch(authorisation -> authorisation.covers(subject.productId())))
                 .orElse(true);
     }

@@ -4,7 +4,7 @@ import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.json.JsonInput;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TextEncoding;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.spi.PassportField;
 import com.jitrace.spi.PassportType;
 import com.jitrace.spi.ValueType;
@@ -66,14 +66,14 @@ final class PassportDocument {
                 .lookingAt();
     }
 
-    static Table read(PassportType type, byte[] bytes, String subject) throws UnreadableTable {
+    static Table read(PassportType type, byte[] bytes, String subject) throws UnreadableTableException {
         JsonObject json = parsed(bytes);
         PassportDocument document = new PassportDocument();
         document.collect("", json, "", 0);
         Set<Leaf> used = new HashSet<>();
         Map<String, String> values = document.values(type, used);
         if (values.isEmpty()) {
-            throw new UnreadableTable("passports.no-fields");
+            throw new UnreadableTableException("passports.no-fields");
         }
         String named = Stream.concat(Stream.of(subject), IDENTIFIERS.stream().map(name -> json.getString(name, "")))
                 .filter(one -> !one.isBlank())
@@ -84,7 +84,7 @@ final class PassportDocument {
         return PassportFile.ofDocument(new PassportChange(0, named, values, archived), document.unused(used));
     }
 
-    private static JsonObject parsed(byte[] bytes) throws UnreadableTable {
+    private static JsonObject parsed(byte[] bytes) throws UnreadableTableException {
         try {
             String text = TextEncoding.unicodeOf(bytes)
                     .newDecoder()
@@ -94,17 +94,17 @@ final class PassportDocument {
             JsonInput.check(text.getBytes(StandardCharsets.UTF_8));
             return JsonFactory.read(text);
         } catch (CharacterCodingException | JsonException e) {
-            throw new UnreadableTable("passports.no-json", String.valueOf(e.getMessage()));
+            throw new UnreadableTableException("passports.no-json", String.valueOf(e.getMessage()));
         }
     }
 
-    private void collect(String path, JsonValue value, String unit, int depth) throws UnreadableTable {
+    private void collect(String path, JsonValue value, String unit, int depth) throws UnreadableTableException {
         if (depth > DEPTH_MAX) {
-            throw new UnreadableTable("passports.too-deep", DEPTH_MAX);
+            throw new UnreadableTableException("passports.too-deep", DEPTH_MAX);
         }
         pathCharacters += path.length();
         if (pathCharacters > PATH_CHARACTERS_MAX) {
-            throw new UnreadableTable("table.too-much-text", PATH_CHARACTERS_MAX >> 20);
+            throw new UnreadableTableException("table.too-much-text", PATH_CHARACTERS_MAX >> 20);
         }
         switch (value) {
             case JsonArray array
@@ -130,7 +130,7 @@ final class PassportDocument {
         }
     }
 
-    private void collectMembers(String path, Map<String, JsonValue> object, int depth) throws UnreadableTable {
+    private void collectMembers(String path, Map<String, JsonValue> object, int depth) throws UnreadableTableException {
         Map<String, JsonValue> members = new LinkedHashMap<>();
         object.forEach((name, member) -> members.put(name.substring(name.lastIndexOf(':') + 1), member));
         JsonValue reference = members.getOrDefault("@id", members.getOrDefault("id", JsonValue.NULL));
@@ -185,7 +185,7 @@ final class PassportDocument {
         }
     }
 
-    private Map<String, String> values(PassportType type, Set<Leaf> used) throws UnreadableTable {
+    private Map<String, String> values(PassportType type, Set<Leaf> used) throws UnreadableTableException {
         Map<String, List<Leaf>> byPath = leaves.stream().collect(Collectors.groupingBy(leaf -> folded(leaf.path())));
         Map<String, StringJoiner> values = new HashMap<>();
         Map<Leaf, PassportField> otherUnit = new LinkedHashMap<>();
@@ -212,7 +212,7 @@ final class PassportDocument {
         }
         for (Map.Entry<Leaf, PassportField> one : otherUnit.entrySet()) {
             if (!used.contains(one.getKey())) {
-                throw new UnreadableTable(
+                throw new UnreadableTableException(
                         "passports.unit", one.getKey().path(), one.getKey().unit(), unitOf(one.getValue()));
             }
         }

@@ -5,17 +5,17 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.PassportVersionRepository;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Spelling;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.WrittenYesNo;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -53,12 +53,12 @@ public final class PassportFile {
     }
 
     /** @param subject replaces that of a document; or "" */
-    public static Table read(DeclaredPassport declared, byte[] bytes, String subject) throws UnreadableTable {
+    public static Table read(DeclaredPassport declared, byte[] bytes, String subject) throws UnreadableTableException {
         if (!isDocument(bytes)) {
             return TableKind.of(ROWS_MAX, fields(declared)).read(bytes);
         }
         if (bytes.length > DOCUMENT_BYTES_MAX) {
-            throw new UnreadableTable("table.too-large", DOCUMENT_BYTES_MAX >> 20, 1);
+            throw new UnreadableTableException("table.too-large", DOCUMENT_BYTES_MAX >> 20, 1);
         }
         return PassportDocument.read(declared.type(), bytes, subject);
     }
@@ -75,7 +75,7 @@ public final class PassportFile {
     }
 
     private static String headerOf(String id) {
-        return RESERVED.contains(Spelling.fold(id)) ? "field." + id : id;
+        return RESERVED.contains(SpellingNormaliser.fold(id)) ? "field." + id : id;
     }
 
     /** The first row of a table with all fields. */
@@ -90,36 +90,37 @@ public final class PassportFile {
         for (Language language : Language.CONSOLE) {
             declared.type()
                     .fields()
-                    .forEach(field ->
-                            ids.put(Spelling.fold(declared.worded(field).label(language.locale())), field.id()));
+                    .forEach(field -> ids.put(
+                            SpellingNormaliser.fold(declared.worded(field).label(language.locale())), field.id()));
         }
-        declared.type().fields().forEach(field -> ids.put(Spelling.fold(headerOf(field.id())), field.id()));
+        declared.type().fields().forEach(field -> ids.put(SpellingNormaliser.fold(headerOf(field.id())), field.id()));
         ids.keySet().removeAll(RESERVED);
         Map<String, String> idsByHeader = new HashMap<>();
-        UnaryOperator<String> idOf =
-                header -> idsByHeader.computeIfAbsent(header, one -> ids.getOrDefault(Spelling.fold(one), ""));
+        UnaryOperator<String> idOf = header ->
+                idsByHeader.computeIfAbsent(header, one -> ids.getOrDefault(SpellingNormaliser.fold(one), ""));
         return Stream.concat(
                         declared.type().fields().stream()
                                 .map(field -> FileField.of(
                                         field.id(),
-                                        Translated.by(language ->
+                                        BilingualText.by(language ->
                                                 declared.worded(field).label(language.locale())),
                                         List.of(header -> idOf.apply(header).equals(field.id())))),
                         Stream.of(
-                                FileField.of(GTIN, Translated.of("table.field.gtin"), List.of(Header.GTIN))
+                                FileField.of(GTIN, BilingualText.of("table.field.gtin"), List.of(ColumnHeader.GTIN))
                                         .exportedAs("table.field.gtin"),
-                                FileField.of(LOT, Translated.of("table.field.lot"), List.of(Header.LOT)),
+                                FileField.of(LOT, BilingualText.of("table.field.lot"), List.of(ColumnHeader.LOT)),
                                 FileField.of(
                                         CODE,
-                                        Translated.of("table.field.code"),
+                                        BilingualText.of("table.field.code"),
                                         List.of(
-                                                Header.CODE,
+                                                ColumnHeader.CODE,
                                                 FileField.spelled("link").or(FileField.spelled("digital link")),
-                                                Header.SERIAL,
-                                                Header.OTHER_CODE)),
-                                FileField.of(SUBJECT, Translated.of("table.field.subject"), List.of(SUBJECT::equals)),
+                                                ColumnHeader.SERIAL,
+                                                ColumnHeader.OTHER_CODE)),
                                 FileField.of(
-                                        ARCHIVED, Translated.of("table.field.archived"), List.of(ARCHIVED::equals))))
+                                        SUBJECT, BilingualText.of("table.field.subject"), List.of(SUBJECT::equals)),
+                                FileField.of(
+                                        ARCHIVED, BilingualText.of("table.field.archived"), List.of(ARCHIVED::equals))))
                 .toList();
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.passport.grant;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
 import com.jitrace.app.passport.subject.PassportSubject;
-import com.jitrace.app.passport.version.Audience;
+import com.jitrace.app.passport.version.PassportAudience;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -28,7 +28,7 @@ public class PassportGrant {
     private String holder;
 
     @Enumerated(EnumType.STRING)
-    private Audience audience;
+    private PassportAudience audience;
 
     /** The key of a model, lot or item; "" for all passports of the brand. */
     private String subject;
@@ -54,7 +54,7 @@ public class PassportGrant {
             String id,
             String tokenHash,
             String holder,
-            Audience audience,
+            PassportAudience audience,
             Optional<PassportSubject> covered,
             Instant createdAt,
             Duration term,
@@ -92,7 +92,7 @@ public class PassportGrant {
         return holder;
     }
 
-    public Audience getAudience() {
+    public PassportAudience getAudience() {
         return audience;
     }
 

@@ -3,8 +3,8 @@ package com.jitrace.app.passport.reading;
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.passport.author.PassportAuthor;
 import com.jitrace.app.passport.subject.PassportSubject;
-import com.jitrace.app.passport.version.Audience;
 import com.jitrace.app.passport.version.Passport;
+import com.jitrace.app.passport.version.PassportAudience;
 import com.jitrace.app.passport.version.PassportDraft;
 import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.spi.PassportField;
@@ -32,7 +32,7 @@ public record OwnPassport(
     public Optional<Passport> passport() {
         return layers.isEmpty() || !author.isBrand()
                 ? Optional.empty()
-                : Optional.of(new Passport(subject, Audience.BRAND, layers));
+                : Optional.of(new Passport(subject, PassportAudience.BRAND, layers));
     }
 
     /** The values that were written for the subject itself. */
@@ -66,7 +66,7 @@ public record OwnPassport(
     }
 
     public boolean archived() {
-        return !layers.isEmpty() && new Passport(subject, Audience.BRAND, layers).archived();
+        return !layers.isEmpty() && new Passport(subject, PassportAudience.BRAND, layers).archived();
     }
 
     /** The required fields that have no value, as far as the author writes them. */

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.passport.subject.Granularity;
+import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
@@ -30,24 +30,24 @@ class PassportListQueries {
         return session.find(Product.class, subject.productId()).sheet().attributes();
     }
 
-    ListRows<ListingPassports.PassportRow> page(ListQuery query) {
+    ListRows<PassportListService.PassportRow> page(ListQuery query) {
         SqlList list = new SqlList("v.subject", source(query.text()), "v.written_at DESC, v.subject DESC")
                 .sortable("product", "p.name")
                 .sortable("newest", "v.written_at");
         return list.read(session, query, this::rows);
     }
 
-    private List<ListingPassports.PassportRow> rows(Sql source) {
+    private List<PassportListService.PassportRow> rows(Sql source) {
         Sql query = Sql.of(
                 "SELECT v.subject, p.name, p.gtin, v.granularity, v.header, (SELECT IF(o.state IN ('FINAL', 'REFUSED'), o.state, 'PENDING') FROM outbox o WHERE o.id = v.outbox_id) AS state, v.written_by FROM ?",
                 source);
         return query.list(session, row -> {
             CanonicalJson header = CanonicalJson.parse(row.getString("header").getBytes(StandardCharsets.UTF_8));
-            return new ListingPassports.PassportRow(
+            return new PassportListService.PassportRow(
                     row.getString("subject"),
                     row.getString("name"),
                     row.getString("gtin"),
-                    Granularity.valueOf(row.getString("granularity")),
+                    PassportGranularity.valueOf(row.getString("granularity")),
                     header.text("of"),
                     header.whole("at"),
                     row.getString("state"),

@@ -33,13 +33,13 @@ public record PassportSubject(
         return keys.getLast();
     }
 
-    public Granularity granularity() {
+    public PassportGranularity granularity() {
         return identifier.granularity();
     }
 
     /** The lot's label, or the item as {@code ref/index}, because codes are not stored; "" for a model. */
     public String qualifier() {
-        return granularity() == Granularity.ITEM ? refOf(key()) + "/" + indexOf(key()) : identifier.lot();
+        return granularity() == PassportGranularity.ITEM ? refOf(key()) + "/" + indexOf(key()) : identifier.lot();
     }
 
     /** The same item, with a serial in place of its code. */

@@ -52,8 +52,10 @@ public record ProductIdentifier(String gtin, String lot, String code) {
         return segment == null ? "" : URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
-    public Granularity granularity() {
-        return !code.isEmpty() ? Granularity.ITEM : lot.isEmpty() ? Granularity.MODEL : Granularity.BATCH;
+    public PassportGranularity granularity() {
+        return !code.isEmpty()
+                ? PassportGranularity.ITEM
+                : lot.isEmpty() ? PassportGranularity.MODEL : PassportGranularity.BATCH;
     }
 
     /** The path of its GS1 Digital Link. */

@@ -2,8 +2,8 @@ package com.jitrace.app.passport.version;
 
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.extension.PackField;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Translated;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.spi.PassportField;
 import com.jitrace.spi.PassportField.Access;
@@ -28,8 +28,8 @@ public record FieldDefinition(CanonicalJson json) {
         PackField worded = declared.worded(field);
         CanonicalJson choices = CanonicalJson.EMPTY;
         for (String choice : worded.choices()) {
-            choices =
-                    choices.with(choice, written(Translated.by(language -> worded.format(choice, language.locale()))));
+            choices = choices.with(
+                    choice, written(BilingualText.by(language -> worded.format(choice, language.locale()))));
         }
         DataType type = switch (field.attribute().type()) {
             case ValueType.WholeNumber whole -> DataType.INTEGER;
@@ -52,7 +52,7 @@ public record FieldDefinition(CanonicalJson json) {
                 .withText("symbol", field.attribute().unit().map(unit -> unit.symbol())));
     }
 
-    static CanonicalJson written(Translated words) {
+    static CanonicalJson written(BilingualText words) {
         return CanonicalJson.EMPTY
                 .with(Language.ENGLISH.tag(), words.english())
                 .with(Language.CHINESE.tag(), words.chinese());

@@ -30,7 +30,7 @@ public record GroupOpening(Access group, String salt, CanonicalJson values) {
     }
 
     /** Only those that the audience reads. */
-    static List<GroupOpening> read(CanonicalJson json, Audience audience) {
+    static List<GroupOpening> read(CanonicalJson json, PassportAudience audience) {
         return Stream.of(Access.values())
                 .filter(audience::reads)
                 .map(group -> {

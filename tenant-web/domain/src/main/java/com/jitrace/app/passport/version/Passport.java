@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param layers the versions of its model, its lot and itself, as far as they have one; never empty
  */
-public record Passport(PassportSubject subject, Audience audience, List<PassportVersion> layers) {
+public record Passport(PassportSubject subject, PassportAudience audience, List<PassportVersion> layers) {
     public record FieldValue(FieldDefinition field, String value) {}
 
     /** In the order of the newest schema; each with the definition under which it was written. */

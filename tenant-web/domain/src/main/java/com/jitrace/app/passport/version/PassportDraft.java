@@ -1,6 +1,6 @@
 package com.jitrace.app.passport.version;
 
-import com.jitrace.app.passport.subject.Granularity;
+import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.sync.document.StoredValues;
 import java.util.Map;
 
@@ -14,7 +14,7 @@ public record PassportDraft(
         String subject,
         String product,
         String gtin,
-        Granularity granularity,
+        PassportGranularity granularity,
         String qualifier,
         String pack,
         String changes,

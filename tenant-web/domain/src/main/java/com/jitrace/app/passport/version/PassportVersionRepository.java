@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.passport.subject.Granularity;
+import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.document.StoredValues;
@@ -40,7 +40,7 @@ public class PassportVersionRepository {
             new QueryCache.Query<>("passport_version", CertificationQueries.LOTS_TABLE);
 
     /** One final version, by its time in milliseconds since 1970. */
-    public record Revision(long writtenAt, Granularity granularity) {}
+    public record Revision(long writtenAt, PassportGranularity granularity) {}
 
     private record StoredRow(
             String subject, CanonicalJson header, List<GroupOpening> openings, PassportVersion.Anchor anchor) {}
@@ -59,13 +59,13 @@ public class PassportVersionRepository {
     }
 
     /** For each of the keys that has one, its newest final version that was written by this time. */
-    public List<PassportVersion> finalAt(List<String> keys, long millis, Audience audience) {
+    public List<PassportVersion> finalAt(List<String> keys, long millis, PassportAudience audience) {
         return newest(keys, Sql.of("v.written_at <= ? AND ?", millis, FINAL), audience);
     }
 
     /** The same with pending versions and all groups, for the brand's next change. */
     public List<PassportVersion> latest(List<String> keys) {
-        return newest(keys, NOT_REFUSED, Audience.BRAND);
+        return newest(keys, NOT_REFUSED, PassportAudience.BRAND);
     }
 
     /** The same by key, in one query. */
@@ -75,7 +75,7 @@ public class PassportVersionRepository {
                                 "JOIN (SELECT v.subject, MAX(v.written_at) written_at FROM passport_version v WHERE v.subject IN (?) AND ? GROUP BY v.subject) n ON n.subject = v.subject AND n.written_at = v.written_at",
                                 keys,
                                 NOT_REFUSED),
-                        Audience.BRAND)
+                        PassportAudience.BRAND)
                 .stream()
                 .collect(Collectors.toMap(PassportVersion::subject, version -> version));
     }
@@ -99,7 +99,7 @@ public class PassportVersionRepository {
                 pack)
                 .stream(session, row -> {
             Map<String, String> values = new HashMap<>();
-            StoredValues.read(GroupOpening.read(parsed(row.getString("openings")), Audience.PUBLIC)
+            StoredValues.read(GroupOpening.read(parsed(row.getString("openings")), PassportAudience.PUBLIC)
                             .getFirst()
                             .values())
                     .forEach((id, value) -> values.put(
@@ -113,8 +113,8 @@ public class PassportVersionRepository {
     }
 
     /** Whether the product has a final version of one of these granularities; cached. */
-    public boolean hasAny(String productId, Granularity... wanted) {
-        List<String> names = Stream.of(wanted).map(Granularity::name).toList();
+    public boolean hasAny(String productId, PassportGranularity... wanted) {
+        List<String> names = Stream.of(wanted).map(PassportGranularity::name).toList();
         return cache.get(
                 ANY,
                 List.of(productId, names),
@@ -151,7 +151,7 @@ public class PassportVersionRepository {
                 .list(
                         session,
                         row -> new Revision(
-                                row.getLong("written_at"), Granularity.valueOf(row.getString("granularity"))));
+                                row.getLong("written_at"), PassportGranularity.valueOf(row.getString("granularity"))));
     }
 
     private boolean exists(Sql condition) {
@@ -160,7 +160,7 @@ public class PassportVersionRepository {
                 == 1;
     }
 
-    private List<PassportVersion> newest(List<String> keys, Sql condition, Audience audience) {
+    private List<PassportVersion> newest(List<String> keys, Sql condition, PassportAudience audience) {
         return keys.stream()
                 .flatMap(key -> read(
                         Sql.of("WHERE v.subject = ? AND ? ORDER BY v.written_at DESC LIMIT 1", key, condition),
@@ -169,7 +169,7 @@ public class PassportVersionRepository {
                 .toList();
     }
 
-    private List<PassportVersion> read(Sql which, Audience audience) {
+    private List<PassportVersion> read(Sql which, PassportAudience audience) {
         return Sql.of(
                         "SELECT v.subject, v.header, v.openings, v.anchor_index, v.anchor_size, v.anchor_path, ? AS anchor_leaf FROM passport_version v ?",
                         CertificationQueries.leafOfLot(Sql.of("v.anchor")),

@@ -1,6 +1,6 @@
 package com.jitrace.app.passport.version;
 
-import com.jitrace.app.extension.DeclaredPassports;
+import com.jitrace.app.extension.DeclaredPassportCache;
 import com.jitrace.app.extension.PassportValues;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertificationQueries;
@@ -17,34 +17,36 @@ class PublicPassportValues implements PassportValues {
     private static final QueryCache.Query<Map<String, String>> COMMON = new QueryCache.Query<>(
             values -> 4 * values.toString().length(), "passport_version", CertificationQueries.LOTS_TABLE);
 
-    private final DeclaredPassports declared;
+    private final DeclaredPassportCache declaredPassportCache;
     private final PassportVersionRepository passportVersionRepository;
     private final QueryCache cache;
 
     @Inject
     PublicPassportValues(
-            DeclaredPassports declared, PassportVersionRepository passportVersionRepository, QueryCache cache) {
-        this.declared = declared;
+            DeclaredPassportCache declaredPassportCache,
+            PassportVersionRepository passportVersionRepository,
+            QueryCache cache) {
+        this.declaredPassportCache = declaredPassportCache;
         this.passportVersionRepository = passportVersionRepository;
         this.cache = cache;
     }
 
     @Override
     public Map<String, String> common(String pack, String productId, Optional<String> lotId) {
-        if (declared.ofPack(pack).isEmpty()) {
+        if (declaredPassportCache.ofPack(pack).isEmpty()) {
             return Map.of();
         }
         List<String> keys = Stream.concat(Stream.of(productId), lotId.stream()).toList();
         return cache.get(
                 COMMON,
                 List.of(pack, keys),
-                () -> Map.copyOf(PassportVersion.overlay(
-                        ofPack(pack, passportVersionRepository.finalAt(keys, Long.MAX_VALUE, Audience.PUBLIC)))));
+                () -> Map.copyOf(PassportVersion.overlay(ofPack(
+                        pack, passportVersionRepository.finalAt(keys, Long.MAX_VALUE, PassportAudience.PUBLIC)))));
     }
 
     @Override
     public Map<Integer, Map<String, String>> individual(String pack, String ref, int first, int last) {
-        if (declared.ofPack(pack).isEmpty()) {
+        if (declaredPassportCache.ofPack(pack).isEmpty()) {
             return Map.of();
         }
         return passportVersionRepository.ofItems(pack, ref, first, last);

@@ -2,7 +2,7 @@ package com.jitrace.app.passport.version;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.passport.subject.Granularity;
+import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.sync.document.DocumentRepository;
 import com.jitrace.app.sync.document.StoredValues;
@@ -37,7 +37,9 @@ public class VersionCommitter {
             PassportSubject subject, PassportSchema schema, Map<String, String> values, boolean archived) {
         private String serial() {
             String serial = values.getOrDefault(PassportVersionRepository.SERIAL_FIELD, "");
-            return subject.granularity() == Granularity.ITEM && serial.length() <= SERIAL_CHARACTERS_MAX ? serial : "";
+            return subject.granularity() == PassportGranularity.ITEM && serial.length() <= SERIAL_CHARACTERS_MAX
+                    ? serial
+                    : "";
         }
     }
 

@@ -9,27 +9,27 @@ import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.passport.author.PassportAuthors;
+import com.jitrace.app.passport.author.PassportAuthorFinder;
 import com.jitrace.app.passport.format.PassportChange;
 import com.jitrace.app.passport.format.PassportFile;
-import com.jitrace.app.passport.subject.Granularity;
+import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.version.PassportVersion;
 import com.jitrace.app.passport.version.PassportVersionRepository;
 import com.jitrace.app.passport.version.VersionCommitter;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
-import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -49,24 +49,25 @@ public class PassportImporter implements Importer {
 
     /** @param serialOnlyNames whether its serial is no value to write */
     private record SubjectRow(PassportSubject subject, FieldRow row, boolean serialOnlyNames) {
-        WritingPassports.Located located() {
+        PassportService.Located located() {
             PassportChange change = PassportFile.changeOf(row);
             if (serialOnlyNames) {
                 change.values().remove(PassportVersionRepository.SERIAL_FIELD);
             }
-            return new WritingPassports.Located(subject, change);
+            return new PassportService.Located(subject, change);
         }
     }
 
     private final UnitOfWork unitOfWork;
-    private final WritingPassports writing;
-    private final PassportAuthors authors;
+    private final PassportService passportService;
+    private final PassportAuthorFinder passportAuthorFinder;
 
     @Inject
-    PassportImporter(UnitOfWork unitOfWork, WritingPassports writing, PassportAuthors authors) {
+    PassportImporter(
+            UnitOfWork unitOfWork, PassportService passportService, PassportAuthorFinder passportAuthorFinder) {
         this.unitOfWork = unitOfWork;
-        this.writing = writing;
-        this.authors = authors;
+        this.passportService = passportService;
+        this.passportAuthorFinder = passportAuthorFinder;
     }
 
     /**
@@ -87,18 +88,19 @@ public class PassportImporter implements Importer {
         return Set.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER);
     }
 
-    private DeclaredPassport declared(ImportOptions options) throws UnreadableTable {
-        return writing.type(options.text("pack"))
-                .orElseThrow(() -> new UnreadableTable(writing.whyNoType(options.text("pack"))));
+    private DeclaredPassport declared(ImportOptions options) throws UnreadableTableException {
+        return passportService
+                .type(options.text("pack"))
+                .orElseThrow(() -> new UnreadableTableException(passportService.whyNoType(options.text("pack"))));
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return PassportFile.read(declared(options), bytes, options.text("subject"));
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) throws UnreadableTable {
+    public List<FileField> fields(Table table, ImportOptions options) throws UnreadableTableException {
         return PassportFile.fields(declared(options));
     }
 
@@ -108,24 +110,24 @@ public class PassportImporter implements Importer {
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTable {
+    public Writer check(FileCheck check) throws UnreadableTableException {
         if (!PassportFile.hasValues(check.file())) {
-            throw new UnreadableTable("passports.no-fields");
+            throw new UnreadableTableException("passports.no-fields");
         }
-        check.askAbout(Header.CODE, Header.SERIAL, Header.LOT);
+        check.askAbout(ColumnHeader.CODE, ColumnHeader.SERIAL, ColumnHeader.LOT);
         DeclaredPassport declared = declared(check.options());
         Language language = Language.ofStored(check.options().text("language"));
         List<FieldRow> all = check.wholeRows();
         List<String> names = all.stream()
                 .map(row -> PassportFile.subjectOf(row, check.options().text("subject")))
                 .toList();
-        PassportAuthors.FoundSubjects found = authors.find(names);
-        WritingPassports.WriteTarget target = new WritingPassports.WriteTarget(found.author(), declared);
+        PassportAuthorFinder.FoundSubjects found = passportAuthorFinder.find(names);
+        PassportService.WriteTarget target = new PassportService.WriteTarget(found.author(), declared);
         List<SubjectRow> rows = locate(all, names, found, check);
         List<String> products =
                 rows.stream().map(one -> one.subject().productId()).distinct().toList();
         unitOfWork
-                .inDatabaseOf(target.author().brand(), () -> writing.otherPacks(declared, products))
+                .inDatabaseOf(target.author().brand(), () -> passportService.otherPacks(declared, products))
                 .forEach(check::fault);
         List<SubjectRow> changed = changed(rows, target, language, check);
         return run -> write(changed, target, language, run);
@@ -133,7 +135,7 @@ public class PassportImporter implements Importer {
 
     /** Models before lots, and lots before items; items in the order of the table's key, in which they are inserted fastest. */
     private static List<SubjectRow> locate(
-            List<FieldRow> rows, List<String> names, PassportAuthors.FoundSubjects found, FileCheck check) {
+            List<FieldRow> rows, List<String> names, PassportAuthorFinder.FoundSubjects found, FileCheck check) {
         List<SubjectRow> located = new ArrayList<>();
         for (int at = 0; at < rows.size(); at++) {
             FieldRow row = rows.get(at);
@@ -150,7 +152,7 @@ public class PassportImporter implements Importer {
                                 row.text(PassportVersionRepository.SERIAL_FIELD))
                         .withCode("passports.only-items"));
             } else {
-                check.fault(WritingPassports.unknown(names.get(at)).inLine(row.line()));
+                check.fault(PassportService.unknown(names.get(at)).inLine(row.line()));
             }
         }
         located.sort(Comparator.comparing(
@@ -160,15 +162,15 @@ public class PassportImporter implements Importer {
     }
 
     private List<SubjectRow> changed(
-            List<SubjectRow> rows, WritingPassports.WriteTarget target, Language language, FileCheck check) {
+            List<SubjectRow> rows, PassportService.WriteTarget target, Language language, FileCheck check) {
         Map<String, PassportVersion> stored = new HashMap<>();
         VersionPlan plan = new VersionPlan(target.declared(), language, key -> Optional.ofNullable(stored.get(key)));
         List<SubjectRow> changed = new ArrayList<>();
         for (int from = 0; from < rows.size(); from += PORTION_ROWS_MAX) {
             check.progress(from);
-            List<WritingPassports.Located> portion = portion(rows, from);
+            List<PassportService.Located> portion = portion(rows, from);
             stored.clear();
-            stored.putAll(unitOfWork.inDatabaseOf(target.author().brand(), () -> writing.stored(portion)));
+            stored.putAll(unitOfWork.inDatabaseOf(target.author().brand(), () -> passportService.stored(portion)));
             for (int at = 0; at < portion.size(); at++) {
                 SubjectRow one = rows.get(from + at);
                 List<FieldFault> forbidden = target.author()
@@ -202,7 +204,7 @@ public class PassportImporter implements Importer {
     private static void describe(
             int line, Optional<PassportVersion> before, VersionCommitter.NewVersion after, FileCheck check) {
         PassportSubject subject = after.subject();
-        if (subject.granularity() != Granularity.ITEM && PassportFile.hasCodes(check.file())) {
+        if (subject.granularity() != PassportGranularity.ITEM && PassportFile.hasCodes(check.file())) {
             check.note(Sentence.of(
                     "passports.row-without-code", line, (subject.productName() + " " + subject.qualifier()).strip()));
         }
@@ -217,35 +219,35 @@ public class PassportImporter implements Importer {
                                 yesOrNo(after.archived())));
     }
 
-    private static Translated yesOrNo(boolean yes) {
-        return Translated.of(yes ? "table.yes" : "table.no");
+    private static BilingualText yesOrNo(boolean yes) {
+        return BilingualText.of(yes ? "table.yes" : "table.no");
     }
 
-    private static Translated name(PassportSubject subject) {
-        return Translated.of(
+    private static BilingualText name(PassportSubject subject) {
+        return BilingualText.of(
                 "passports.row-of." + subject.granularity(),
                 subject.productName(),
                 subject.identifier().lot(),
                 subject.identifier().code());
     }
 
-    private ListOutcome write(
-            List<SubjectRow> rows, WritingPassports.WriteTarget target, Language language, ImportRun run) {
+    private SaveResult write(
+            List<SubjectRow> rows, PassportService.WriteTarget target, Language language, ImportRun run) {
         int versions = 0;
         List<Long> submissions = new ArrayList<>();
         for (int from = 0; from < rows.size(); from += PORTION_ROWS_MAX) {
             run.progress(from);
-            ListOutcome outcome = writing.store(target, portion(rows, from), language, run);
-            if (!(outcome instanceof ListOutcome.Stored stored)) {
+            SaveResult outcome = passportService.store(target, portion(rows, from), language, run);
+            if (!(outcome instanceof SaveResult.Stored stored)) {
                 return outcome;
             }
             versions += stored.added();
             submissions.addAll(stored.submissions());
         }
-        return new ListOutcome.Stored(List.of(), versions, 0, submissions);
+        return new SaveResult.Stored(List.of(), versions, 0, submissions);
     }
 
-    private static List<WritingPassports.Located> portion(List<SubjectRow> rows, int from) {
+    private static List<PassportService.Located> portion(List<SubjectRow> rows, int from) {
         return rows.subList(from, Math.min(rows.size(), from + PORTION_ROWS_MAX)).stream()
                 .map(SubjectRow::located)
                 .toList();

@@ -18,7 +18,7 @@ class PassportWritingQueries {
     }
 
     /** Before anything is read, so that each version builds on the one before. */
-    List<String> lockProducts(List<WritingPassports.Located> located) {
+    List<String> lockProducts(List<PassportService.Located> located) {
         return Sql.of(
                         "SELECT id FROM product WHERE id IN (?) ORDER BY id FOR UPDATE",
                         located.stream()

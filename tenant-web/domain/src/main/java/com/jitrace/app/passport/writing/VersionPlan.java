@@ -3,7 +3,7 @@ package com.jitrace.app.passport.writing;
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.passport.format.PassportChange;
-import com.jitrace.app.passport.subject.Granularity;
+import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.PassportSubject;
 import com.jitrace.app.passport.version.PassportSchema;
 import com.jitrace.app.passport.version.PassportVersion;
@@ -90,7 +90,7 @@ final class VersionPlan {
         });
         valuesByKey.put(subject.key(), values);
         checkRules(subject, id -> !Objects.equals(before.get(id), values.get(id)), refuse);
-        if (subject.granularity() == Granularity.ITEM) {
+        if (subject.granularity() == PassportGranularity.ITEM) {
             valuesByKey.remove(subject.key());
         }
         boolean wasArchived = earlier.filter(PassportVersion::archived).isPresent();
@@ -121,7 +121,7 @@ final class VersionPlan {
 
     private Optional<String> checked(PassportSubject subject, String id, String typed, Consumer<FieldFault> refuse) {
         Optional<PassportField> field = field(id);
-        if (field.isEmpty() || (field.get().perItem() && subject.granularity() != Granularity.ITEM)) {
+        if (field.isEmpty() || (field.get().perItem() && subject.granularity() != PassportGranularity.ITEM)) {
             refuse.accept(
                     FieldFault.of(id, field.isEmpty() ? "passports.field-unknown" : "passports.only-items", label(id)));
             return Optional.empty();

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,7 +67,7 @@ public record AsBuilt(List<Line> lines, List<Refusal> refusals, List<String> use
             Optional<String> fault = fault(bench, part)
                     .or(() -> fits(
                             designed.get(part.productId()),
-                            Tracing.PIECE,
+                            TracingMode.PIECE,
                             room(bill, bench, added, part.productId()),
                             1));
             fault.ifPresentOrElse(
@@ -78,7 +78,7 @@ public record AsBuilt(List<Line> lines, List<Refusal> refusals, List<String> use
             Optional<String> fault = fault(some)
                     .or(() -> fits(
                             designed.get(some.productId()),
-                            Tracing.LOT,
+                            TracingMode.LOT,
                             room(bill, bench, added, some.productId()),
                             some.quantity()));
             fault.ifPresentOrElse(
@@ -86,7 +86,7 @@ public record AsBuilt(List<Line> lines, List<Refusal> refusals, List<String> use
                     () -> added.merge(some.productId(), some.quantity(), Long::sum));
         }
         List<Line> lines = bill.lines().stream()
-                .filter(line -> line.tracing() != Tracing.NONE)
+                .filter(line -> line.tracing() != TracingMode.NONE)
                 .map(line -> new Line(
                         line, bench.inside().getOrDefault(line.part(), 0L), added.getOrDefault(line.part(), 0L)))
                 .toList();
@@ -141,11 +141,11 @@ public record AsBuilt(List<Line> lines, List<Refusal> refusals, List<String> use
         return wanted - bench.inside().getOrDefault(product, 0L) - added.getOrDefault(product, 0L);
     }
 
-    private static Optional<String> fits(Bill.@Nullable Line line, Tracing tracing, long room, long pieces) {
+    private static Optional<String> fits(Bill.@Nullable Line line, TracingMode tracing, long room, long pieces) {
         if (line == null) {
             return Optional.of("assembly.not-on-bill");
         } else if (line.tracing() != tracing) {
-            return Optional.of(tracing == Tracing.PIECE ? "assembly.not-by-code" : "assembly.not-counted");
+            return Optional.of(tracing == TracingMode.PIECE ? "assembly.not-by-code" : "assembly.not-counted");
         }
         return pieces > room ? Optional.of("assembly.surplus") : Optional.empty();
     }
@@ -183,7 +183,7 @@ public record AsBuilt(List<Line> lines, List<Refusal> refusals, List<String> use
             return Optional.of("assembly.lot-unknown");
         }
         if (some.quantity() == 0) {
-            return Optional.of(CountedLots.UNREADABLE);
+            return Optional.of(CountedLotReader.UNREADABLE);
         }
         return some.quantity() > some.there() ? Optional.of("assembly.stock") : Optional.empty();
     }

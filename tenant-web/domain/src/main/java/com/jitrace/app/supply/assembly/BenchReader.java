@@ -7,7 +7,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
-import com.jitrace.app.goods.selection.VisibleCodes;
+import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -33,25 +33,25 @@ class BenchReader {
     private static final int INSIDE_ROWS_MAX = 10_000;
 
     private final UnitOfWork unitOfWork;
-    private final VisibleCodes visibleCodes;
+    private final VisibleCodeReader visibleCodeReader;
     private final CodeLookup codeLookup;
     private final ReadModelQueries readModelQueries;
-    private final CountedLots lots;
+    private final CountedLotReader countedLotReader;
     private final PartQueries partQueries;
 
     @Inject
     BenchReader(
             UnitOfWork unitOfWork,
-            VisibleCodes visibleCodes,
+            VisibleCodeReader visibleCodeReader,
             CodeLookup codeLookup,
             ReadModelQueries readModelQueries,
-            CountedLots lots,
+            CountedLotReader countedLotReader,
             PartQueries partQueries) {
         this.unitOfWork = unitOfWork;
-        this.visibleCodes = visibleCodes;
+        this.visibleCodeReader = visibleCodeReader;
         this.codeLookup = codeLookup;
         this.readModelQueries = readModelQueries;
-        this.lots = lots;
+        this.countedLotReader = countedLotReader;
         this.partQueries = partQueries;
     }
 
@@ -66,7 +66,7 @@ class BenchReader {
         OrganisationId self = unitOfWork.user().organisation();
         List<Refusal> unread = new ArrayList<>();
         List<Code> codes = new ArrayList<>();
-        Map<String, Code> read = visibleCodes.read(
+        Map<String, Code> read = visibleCodeReader.read(
                 self, Stream.concat(parts.stream(), Stream.of(item)).toList());
         for (String text : parts) {
             Optional.ofNullable(read.get(text))
@@ -76,10 +76,10 @@ class BenchReader {
         if (named.isEmpty()) {
             unread.add(new Refusal(item.trim(), "capture.mistyped"));
         }
-        List<Refusal> refusals = new ArrayList<>(visibleCodes.explained(self, unread));
+        List<Refusal> refusals = new ArrayList<>(visibleCodeReader.explained(self, unread));
         List<Code> all = new ArrayList<>(codes);
         named.ifPresent(all::add);
-        Map<Code, IssuedItem> located = visibleCodes.locate(self, all);
+        Map<Code, IssuedItem> located = visibleCodeReader.locate(self, all);
         Set<Code> once = new HashSet<>();
         all.stream()
                 .filter(code -> once.add(code) && !located.containsKey(code))
@@ -93,13 +93,15 @@ class BenchReader {
                 new NamedPart(
                         part.toString(), codeLookup.findBatch(part.batch()).orElseThrow(), part.index())));
         Optional<NamedPart> built = named.map(located::get).map(this::withLabel);
-        Set<String> own = Set.copyOf(lots.ownParties(self));
+        Set<String> own = Set.copyOf(countedLotReader.ownParties(self));
         AssemblySnapshot bench = unitOfWork.inDatabaseOf(
                 self,
                 () -> new AssemblySnapshot(
                         built.map(found -> piece(own, found)),
                         onBench.values().stream().map(part -> piece(own, part)).toList(),
-                        counted.stream().map(some -> lots.counted(own, some)).toList(),
+                        counted.stream()
+                                .map(some -> countedLotReader.counted(own, some))
+                                .toList(),
                         Map.of(),
                         refusals));
         return bench.item().map(piece -> bench.withInside(inside(self, piece))).orElse(bench);
@@ -146,11 +148,11 @@ class BenchReader {
                 part.name(), batch.ref(), part.index(), batch.productId(), batch.brand(), state, held);
     }
 
-    List<CountedLots.Balance> balances() {
-        return lots.balances();
+    List<CountedLotReader.Balance> balances() {
+        return countedLotReader.balances();
     }
 
     String name(String id) {
-        return lots.name(id);
+        return countedLotReader.name(id);
     }
 }

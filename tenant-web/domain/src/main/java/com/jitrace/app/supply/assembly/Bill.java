@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.TracingMode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,8 @@ public record Bill(String product, int version, List<Line> lines) {
      * @param shown whether the product's page shows these parts
      * @param tolerance by which count an item may have more or less
      */
-    public record Line(String part, long quantity, Tracing tracing, boolean shown, long tolerance, MaterialUnit unit) {
+    public record Line(
+            String part, long quantity, TracingMode tracing, boolean shown, long tolerance, MaterialUnit unit) {
         public Line {
             if (quantity < 1 || unit.whole(quantity) > QUANTITY_MAX) {
                 throw new IllegalArgumentException("a quantity is 1 to " + QUANTITY_MAX + ", not " + quantity);
@@ -35,12 +36,12 @@ public record Bill(String product, int version, List<Line> lines) {
         }
 
         /** A line of exactly so many pieces. */
-        public Line(String part, long quantity, Tracing tracing, boolean shown) {
+        public Line(String part, long quantity, TracingMode tracing, boolean shown) {
             this(part, quantity, tracing, shown, 0, MaterialUnit.PIECE);
         }
 
         /** A line that the product's page does not show. */
-        public Line(String part, long quantity, Tracing tracing) {
+        public Line(String part, long quantity, TracingMode tracing) {
             this(part, quantity, tracing, false);
         }
 
@@ -51,7 +52,7 @@ public record Bill(String product, int version, List<Line> lines) {
 
         /** Empty when amount or tolerance cannot be read in this unit, or the amount is outside the limits. */
         public static Optional<Line> read(
-                String part, MaterialUnit unit, String amount, String tolerance, Tracing tracing) {
+                String part, MaterialUnit unit, String amount, String tolerance, TracingMode tracing) {
             return unit.read(amount)
                     .filter(count -> count > 0 && unit.whole(count) <= QUANTITY_MAX)
                     .flatMap(count -> unit.readTolerance(tolerance, count)
@@ -92,12 +93,12 @@ public record Bill(String product, int version, List<Line> lines) {
             return Optional.of("assembly.bill-itself");
         } else if (!lines.stream().allMatch(line -> seen.add(line.part()))) {
             return Optional.of("assembly.bill-twice");
-        } else if (lines.stream().anyMatch(line -> line.shown() && line.tracing() == Tracing.NONE)) {
+        } else if (lines.stream().anyMatch(line -> line.shown() && line.tracing() == TracingMode.NONE)) {
             return Optional.of("assembly.bill-shown");
         } else if (lines.stream().anyMatch(line -> line.least() < 1)) {
             return Optional.of("material.tolerance-large");
         } else if (lines.stream()
-                .anyMatch(line -> line.unit() != MaterialUnit.PIECE && line.tracing() == Tracing.PIECE)) {
+                .anyMatch(line -> line.unit() != MaterialUnit.PIECE && line.tracing() == TracingMode.PIECE)) {
             return Optional.of("material.by-piece");
         }
         return Optional.empty();
@@ -109,11 +110,11 @@ public record Bill(String product, int version, List<Line> lines) {
                 product,
                 version,
                 lines.stream()
-                        .map(line -> line.tracing() == Tracing.LOT && parts.contains(line.part())
+                        .map(line -> line.tracing() == TracingMode.LOT && parts.contains(line.part())
                                 ? new Line(
                                         line.part(),
                                         line.quantity(),
-                                        Tracing.PIECE,
+                                        TracingMode.PIECE,
                                         line.shown(),
                                         line.tolerance(),
                                         line.unit())

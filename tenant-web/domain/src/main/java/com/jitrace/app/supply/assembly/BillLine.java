@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.TracingMode;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
@@ -23,7 +23,7 @@ public class BillLine {
     private long quantity;
 
     @Enumerated(EnumType.STRING)
-    private Tracing tracing;
+    private TracingMode tracing;
 
     private boolean shown;
     private long tolerance;

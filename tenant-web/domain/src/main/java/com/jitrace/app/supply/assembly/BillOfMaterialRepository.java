@@ -2,7 +2,7 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.TracingMode;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayDeque;
@@ -81,11 +81,11 @@ class BillOfMaterialRepository {
     }
 
     /** The part numbers that the newest bills trace in one of these ways. */
-    List<String> partsInUse(List<Tracing> ways) {
+    List<String> partsInUse(List<TracingMode> ways) {
         return Sql.of(
                         "SELECT DISTINCT l.part_id FROM bill_line l JOIN bill_of_material b ON b.id = l.bill_id WHERE l.tracing IN (?)"
                                 + " AND NOT EXISTS (SELECT 1 FROM bill_of_material n WHERE n.product_id = b.product_id AND n.version > b.version)",
-                        ways.stream().map(Tracing::name).toList())
+                        ways.stream().map(TracingMode::name).toList())
                 .texts(session);
     }
 }

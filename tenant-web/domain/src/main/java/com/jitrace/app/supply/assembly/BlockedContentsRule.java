@@ -9,7 +9,7 @@ import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
-import com.jitrace.app.supply.hold.BlockedContents;
+import com.jitrace.app.supply.hold.BlockedContentFinder;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
@@ -28,7 +28,7 @@ class BlockedContentsRule implements MovementRule {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
-    private final BlockedContents.Factory blockedContentsFactory;
+    private final BlockedContentFinder.Factory blockedContentsFactory;
     private final PartQueries partQueries;
 
     @Inject
@@ -36,7 +36,7 @@ class BlockedContentsRule implements MovementRule {
             Databases databases,
             ReadModelQueries readModelQueries,
             QueryCache cache,
-            BlockedContents.Factory blockedContentsFactory,
+            BlockedContentFinder.Factory blockedContentsFactory,
             PartQueries partQueries) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;

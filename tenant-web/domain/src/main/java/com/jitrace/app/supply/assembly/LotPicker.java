@@ -4,11 +4,11 @@ import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.supply.hold.BlockedParts;
+import com.jitrace.app.supply.hold.BlockedPartFinder;
+import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -41,27 +41,27 @@ class LotPicker {
      * @param products the part numbers of these lots
      */
     record Picked(
-            AssemblingItems.Scanned scanned, List<ItemName> pieces, Set<String> products, List<Refusal> refusals) {}
+            AssemblyService.Scanned scanned, List<ItemName> pieces, Set<String> products, List<Refusal> refusals) {}
 
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
     private final LotRepository lotRepository;
 
     private final Outbox outbox;
-    private final BlockedParts.Factory blockedPartsFactory;
+    private final BlockedPartFinder.Factory blockedPartsFactory;
     private final PartRepository partRepository;
     private final PartQueries partQueries;
 
     @Inject
     LotPicker(
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
             LotRepository lotRepository,
             Outbox outbox,
-            BlockedParts.Factory blockedPartsFactory,
+            BlockedPartFinder.Factory blockedPartsFactory,
             PartRepository partRepository,
             PartQueries partQueries) {
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
         this.lotRepository = lotRepository;
 
@@ -73,16 +73,16 @@ class LotPicker {
 
     /** Call it outside transactions. */
     Set<String> ownParties(OrganisationId self) {
-        return Set.copyOf(organisations.partyIds(self));
+        return Set.copyOf(organisationDirectory.partyIds(self));
     }
 
     /** Picks the first usable pieces in the stock of these parties. */
-    Picked fromStock(Set<String> own, AssemblingItems.Scanned scanned) {
+    Picked fromStock(Set<String> own, AssemblyService.Scanned scanned) {
         return pick(scanned, ref -> usable(own, ref));
     }
 
     /** Picks pieces that are in the item. */
-    Picked fromItem(AssemblingItems.Scanned scanned, AssemblySnapshot.Piece item) {
+    Picked fromItem(AssemblyService.Scanned scanned, AssemblySnapshot.Piece item) {
         return pick(scanned, ref -> {
             BitSet inside = new BitSet();
             partQueries
@@ -92,14 +92,14 @@ class LotPicker {
         });
     }
 
-    private Picked pick(AssemblingItems.Scanned scanned, Function<String, BitSet> source) {
+    private Picked pick(AssemblyService.Scanned scanned, Function<String, BitSet> source) {
         List<ItemName> parts = new ArrayList<>();
         List<AssemblyRecorder.Amount> counted = new ArrayList<>();
         Set<String> products = new HashSet<>();
         List<Refusal> refusals = new ArrayList<>();
         Map<String, BitSet> available = new HashMap<>();
         for (AssemblyRecorder.Amount amount : scanned.counted()) {
-            List<StoredRecord> records = amount.quantity() > 0
+            List<PartRecordEntry> records = amount.quantity() > 0
                             && lotRepository.labelled(amount.lot().trim()).isEmpty()
                     ? partRepository.numbered(amount.lot().trim())
                     : List.of();
@@ -108,7 +108,7 @@ class LotPicker {
                 continue;
             }
             long wanted = parts.size() + amount.quantity();
-            for (StoredRecord record : records) {
+            for (PartRecordEntry record : records) {
                 BitSet free = available.computeIfAbsent(record.ref(), source);
                 int[] taken = IntStream.rangeClosed(record.first(), record.last())
                         .filter(free::get)
@@ -116,7 +116,7 @@ class LotPicker {
                                 0,
                                 Math.min(
                                                 wanted,
-                                                AssemblingItems.CODES_MAX
+                                                AssemblyService.CODES_MAX
                                                         - scanned.parts().size())
                                         - parts.size()))
                         .toArray();
@@ -137,12 +137,12 @@ class LotPicker {
             }
         }
         return new Picked(
-                new AssemblingItems.Scanned(scanned.item(), scanned.parts(), counted), parts, products, refusals);
+                new AssemblyService.Scanned(scanned.item(), scanned.parts(), counted), parts, products, refusals);
     }
 
     private BitSet usable(Set<String> own, String ref) {
         BitSet free = new BitSet();
-        BlockedParts blocked = blockedPartsFactory.create(readModelQueries);
+        BlockedPartFinder blocked = blockedPartsFactory.create(readModelQueries);
         String product =
                 readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
         for (Run run : readModelQueries.runs(ref)) {

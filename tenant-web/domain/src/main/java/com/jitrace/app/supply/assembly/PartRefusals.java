@@ -3,7 +3,7 @@ package com.jitrace.app.supply.assembly;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
-import com.jitrace.app.supply.hold.BlockedParts;
+import com.jitrace.app.supply.hold.BlockedPartFinder;
 import com.jitrace.app.supply.hold.PartObstacles;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.Run;
@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Words what {@link BlockedParts} has against the parts of a bench or a workshop. */
-record PartRefusals(BlockedParts blocked, long now, String region) {
+/** Words what {@link BlockedPartFinder} has against the parts of a bench or a workshop. */
+record PartRefusals(BlockedPartFinder blocked, long now, String region) {
     /** Only a part's holder learns what is wrong with it. */
     List<Refusal> of(AssemblySnapshot bench) {
         List<Refusal> refusals = new ArrayList<>();

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.supply.hold.BlockedParts;
+import com.jitrace.app.supply.hold.BlockedPartFinder;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartQueries;
@@ -47,7 +47,7 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
 
     Optional<Refusal> obstacle(
             BillOfMaterialRepository billOfMaterialRepository,
-            BlockedParts.Factory blockedPartsFactory,
+            BlockedPartFinder.Factory blockedPartsFactory,
             PartQueries partQueries,
             ReadModelQueries readModelQueries,
             long now) {
@@ -80,7 +80,7 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
 
     /** The chain lifts a recall for one item only where that was recalled by its number. */
     RecallAfterSwap recall(
-            BlockedParts.Factory blockedPartsFactory, PartQueries partQueries, ReadModelQueries readModelQueries) {
+            BlockedPartFinder.Factory blockedPartsFactory, PartQueries partQueries, ReadModelQueries readModelQueries) {
         List<RecallFlag> ofItem = readModelQueries.recalls(item.productId(), item.ref(), item.index());
         if (ofItem.isEmpty()) {
             return RecallAfterSwap.NONE;
@@ -98,8 +98,8 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
     }
 
     private boolean hasAnotherRecalledPart(
-            BlockedParts.Factory blockedPartsFactory, PartQueries partQueries, ReadModelQueries readModelQueries) {
-        BlockedParts blocked = blockedPartsFactory.create(readModelQueries);
+            BlockedPartFinder.Factory blockedPartsFactory, PartQueries partQueries, ReadModelQueries readModelQueries) {
+        BlockedPartFinder blocked = blockedPartsFactory.create(readModelQueries);
         List<PartUse> uses = partQueries.partsOf(item.ref(), item.index(), PARTS_MAX);
         return uses.size() >= PARTS_MAX
                 || uses.stream().filter(PartUse::inside).anyMatch(use -> {

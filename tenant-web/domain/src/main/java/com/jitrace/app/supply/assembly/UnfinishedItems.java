@@ -2,8 +2,8 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.movement.rule.UnfinishedGoods;
 import com.jitrace.app.goods.outcome.BlockReason;
-import com.jitrace.app.supply.hold.BlockedContents;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.hold.BlockedContentFinder;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.sync.readmodel.BuiltInPartQueries;
 import com.jitrace.app.sync.readmodel.BuiltInPartQueries.ProductInside;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -33,7 +33,7 @@ public class UnfinishedItems implements UnfinishedGoods {
     private final Clock clock;
     private final BenchStepRepository benchStepRepository;
     private final BillOfMaterialRepository billOfMaterialRepository;
-    private final BlockedContents.Factory blockedContentsFactory;
+    private final BlockedContentFinder.Factory blockedContentsFactory;
     private final BuiltInPartQueries builtInPartQueries;
 
     @Inject
@@ -42,7 +42,7 @@ public class UnfinishedItems implements UnfinishedGoods {
             Clock clock,
             BenchStepRepository benchStepRepository,
             BillOfMaterialRepository billOfMaterialRepository,
-            BlockedContents.Factory blockedContentsFactory,
+            BlockedContentFinder.Factory blockedContentsFactory,
             BuiltInPartQueries builtInPartQueries) {
         this.readModelQueries = readModelQueries;
         this.clock = clock;
@@ -85,8 +85,8 @@ public class UnfinishedItems implements UnfinishedGoods {
                 inside.stream().collect(Collectors.toMap(ProductInside::product, ProductInside::pieces, Long::sum));
         return inside.stream().allMatch(some -> some.lastBuiltInAt() < version.until())
                 && version.bill().lines().stream()
-                        .allMatch(line ->
-                                line.tracing() == Tracing.NONE || pieces.getOrDefault(line.part(), 0L) >= line.least());
+                        .allMatch(line -> line.tracing() == TracingMode.NONE
+                                || pieces.getOrDefault(line.part(), 0L) >= line.least());
     }
 
     private Map<Integer, BlockReason> ofMadeItems(String ref, Run.Span items) {

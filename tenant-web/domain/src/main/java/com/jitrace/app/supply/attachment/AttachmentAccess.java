@@ -1,13 +1,13 @@
 package com.jitrace.app.supply.attachment;
 
-import com.jitrace.app.extension.EnabledPacks;
+import com.jitrace.app.extension.EnabledPackCache;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,17 +21,20 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class AttachmentAccess {
     private final UnitOfWork unitOfWork;
-    private final Partnerships partnerships;
-    private final Organisations organisations;
-    private final EnabledPacks packs;
+    private final PartnershipService partnershipService;
+    private final OrganisationDirectory organisationDirectory;
+    private final EnabledPackCache enabledPackCache;
 
     @Inject
     AttachmentAccess(
-            UnitOfWork unitOfWork, Partnerships partnerships, Organisations organisations, EnabledPacks packs) {
+            UnitOfWork unitOfWork,
+            PartnershipService partnershipService,
+            OrganisationDirectory organisationDirectory,
+            EnabledPackCache enabledPackCache) {
         this.unitOfWork = unitOfWork;
-        this.partnerships = partnerships;
-        this.organisations = organisations;
-        this.packs = packs;
+        this.partnershipService = partnershipService;
+        this.organisationDirectory = organisationDirectory;
+        this.enabledPackCache = enabledPackCache;
     }
 
     /** The own brand comes first. */
@@ -40,7 +43,7 @@ public class AttachmentAccess {
         SignedIn who = unitOfWork.user();
         boolean ofBrand =
                 Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR).anyMatch(who::has);
-        return partnerships.lasting(who.organisation()).stream()
+        return partnershipService.lasting(who.organisation()).stream()
                 .filter(party -> party.tenant().equals(party.organisation()) ? ofBrand : who.has(Role.SUPPLIER))
                 .map(this::scope)
                 .sorted(Comparator.comparing((AttachmentScope scope) -> !scope.isOwn())
@@ -60,15 +63,20 @@ public class AttachmentAccess {
 
     /** For reading, whatever the user's role. */
     Optional<AttachmentScope> forBrand(OrganisationId brand) {
-        return partnerships.lasting(unitOfWork.user().organisation(), brand).map(this::scope);
+        return partnershipService
+                .lasting(unitOfWork.user().organisation(), brand)
+                .map(this::scope);
     }
 
     private AttachmentScope scope(Party party) {
-        AttachmentKinds kinds =
-                new AttachmentKinds(packs.of(party.tenant()).own().file().files());
+        AttachmentKinds kinds = new AttachmentKinds(
+                enabledPackCache.of(party.tenant()).own().file().files());
         return new AttachmentScope(
                 party,
-                organisations.find(party.tenant()).map(Organisation::name).orElse(""),
+                organisationDirectory
+                        .find(party.tenant())
+                        .map(Organisation::name)
+                        .orElse(""),
                 party.tenant().equals(party.organisation()) ? kinds : kinds.forSuppliers());
     }
 }

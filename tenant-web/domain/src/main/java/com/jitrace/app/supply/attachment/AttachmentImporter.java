@@ -8,16 +8,16 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
-import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -34,14 +34,14 @@ public class AttachmentImporter implements Importer {
     private static final String PARTY = "party";
     private static final String FILE_KIND = "kind";
     private static final List<FileField> FIELDS = List.of(
-            FileField.of("file", Header.FILE, Header.CERTIFICATE, Header.PICTURES)
+            FileField.of("file", ColumnHeader.FILE, ColumnHeader.CERTIFICATE, ColumnHeader.PICTURES)
                     .required(),
-            FileField.of("kind", Header.TYPE),
-            FileField.of("code", Header.CODE, Header.SERIAL, Header.OTHER_CODE),
-            FileField.of("gtin", Header.GTIN),
-            FileField.of("lot", Header.LOT),
-            FileField.of("heat", Header.HEAT),
-            FileField.of("supplier", Header.SUPPLIER));
+            FileField.of("kind", ColumnHeader.TYPE),
+            FileField.of("code", ColumnHeader.CODE, ColumnHeader.SERIAL, ColumnHeader.OTHER_CODE),
+            FileField.of("gtin", ColumnHeader.GTIN),
+            FileField.of("lot", ColumnHeader.LOT),
+            FileField.of("heat", ColumnHeader.HEAT),
+            FileField.of("supplier", ColumnHeader.SUPPLIER));
 
     private final UnitOfWork unitOfWork;
     private final AttachmentAccess access;
@@ -82,7 +82,7 @@ public class AttachmentImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return TableKind.of(ROWS_MAX, FIELDS).read(bytes);
     }
 
@@ -97,9 +97,9 @@ public class AttachmentImporter implements Importer {
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTable {
-        AttachmentScope scope =
-                access.find(check.options().text(PARTY)).orElseThrow(() -> new UnreadableTable("attachment.no-brand"));
+    public Writer check(FileCheck check) throws UnreadableTableException {
+        AttachmentScope scope = access.find(check.options().text(PARTY))
+                .orElseThrow(() -> new UnreadableTableException("attachment.no-brand"));
         FileArchive archive =
                 FileArchive.of(archiveRepository, unitOfWork, check.options().text(FileArchive.OPTION));
         List<AttachmentRequest> requests = new ArrayList<>();
@@ -125,7 +125,7 @@ public class AttachmentImporter implements Importer {
         return run -> {
             // they are stored in the brand's database, and the sheet in the sender's; a repetition finds them and adds
             // none
-            ListOutcome outcome = writer.write(plan);
+            SaveResult outcome = writer.write(plan);
             return unitOfWork.inTransaction(() -> run.whole(() -> outcome));
         };
     }

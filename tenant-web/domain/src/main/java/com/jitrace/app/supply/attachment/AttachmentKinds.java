@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Translated;
 import com.jitrace.spi.packfile.FileKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,12 +42,13 @@ public record AttachmentKinds(List<FileKind> declared) {
         return open().stream().map(id -> label(id).in(language)).collect(Collectors.joining(", "));
     }
 
-    public Translated label(String id) {
+    public BilingualText label(String id) {
         return declared.stream()
                 .filter(kind -> kind.id().equals(id))
                 .findFirst()
-                .map(kind -> Translated.by(language -> kind.label().in(language.locale())))
-                .orElseGet(() -> id.equals(CERTIFICATE) ? Translated.of("part.conformity") : new Translated(id, id));
+                .map(kind -> BilingualText.by(language -> kind.label().in(language.locale())))
+                .orElseGet(
+                        () -> id.equals(CERTIFICATE) ? BilingualText.of("part.conformity") : new BilingualText(id, id));
     }
 
     /** The open kind with this id, or else the only one with this label. */

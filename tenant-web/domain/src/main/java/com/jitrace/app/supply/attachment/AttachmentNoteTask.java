@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxRepository;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -14,12 +14,12 @@ import java.time.Duration;
 
 /** Stores where the notes of attachments are in the log, and submits refused ones again. */
 @ApplicationScoped
-class AttachmentNoteTask implements Chore {
+class AttachmentNoteTask implements ScheduledTask {
     private static final int SUBMISSIONS_PER_RUN_MAX = 200;
     private static final Duration AFTER_REFUSAL = Duration.ofMinutes(15);
 
     private final UnitOfWork unitOfWork;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final Outbox outbox;
     private final ChainGateway chain;
     private final AttachmentRepository attachmentRepository;
@@ -28,13 +28,13 @@ class AttachmentNoteTask implements Chore {
     @Inject
     AttachmentNoteTask(
             UnitOfWork unitOfWork,
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             Outbox outbox,
             ChainGateway chain,
             AttachmentRepository attachmentRepository,
             OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.outbox = outbox;
         this.chain = chain;
         this.attachmentRepository = attachmentRepository;
@@ -48,7 +48,7 @@ class AttachmentNoteTask implements Chore {
 
     @Override
     public void run(OrganisationId brand) {
-        String party = organisations.brandParty(brand);
+        String party = organisationDirectory.brandParty(brand);
         unitOfWork.inDatabaseOf(brand, () -> {
             for (long id : attachmentRepository.dueSubmissions(unitOfWork.now(), SUBMISSIONS_PER_RUN_MAX)) {
                 outboxRepository

@@ -2,9 +2,9 @@ package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.media.MediaCleanupRepository;
 import com.jitrace.app.goods.media.MediaFile;
-import com.jitrace.app.goods.selection.VisibleCodes;
+import com.jitrace.app.goods.media.MediaFileQueries;
+import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.chainstatus.ChainRules;
@@ -24,25 +24,25 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class AttachmentPlanner {
     private final UnitOfWork unitOfWork;
-    private final VisibleCodes visibleCodes;
+    private final VisibleCodeReader visibleCodeReader;
     private final SubjectQueries subjects;
     private final ChainRules rules;
-    private final MediaCleanupRepository mediaCleanupRepository;
+    private final MediaFileQueries mediaFileQueries;
     private final AttachmentRepository attachmentRepository;
 
     @Inject
     AttachmentPlanner(
             UnitOfWork unitOfWork,
-            VisibleCodes visibleCodes,
+            VisibleCodeReader visibleCodeReader,
             SubjectQueries subjects,
             ChainRules rules,
-            MediaCleanupRepository mediaCleanupRepository,
+            MediaFileQueries mediaFileQueries,
             AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
-        this.visibleCodes = visibleCodes;
+        this.visibleCodeReader = visibleCodeReader;
         this.subjects = subjects;
         this.rules = rules;
-        this.mediaCleanupRepository = mediaCleanupRepository;
+        this.mediaFileQueries = mediaFileQueries;
         this.attachmentRepository = attachmentRepository;
     }
 
@@ -52,7 +52,7 @@ class AttachmentPlanner {
         }
         Map<String, IssuedItem> items = items(requests);
         Set<String> uploaded = unitOfWork.inTransaction(() ->
-                mediaCleanupRepository
+                mediaFileQueries
                         .findAll(requests.stream().map(AttachmentRequest::file).toList())
                         .values()
                         .stream()
@@ -141,12 +141,12 @@ class AttachmentPlanner {
     /** By the texts of their codes. */
     private Map<String, IssuedItem> items(List<AttachmentRequest> requests) {
         OrganisationId self = unitOfWork.user().organisation();
-        Map<String, Code> codes = visibleCodes.read(
+        Map<String, Code> codes = visibleCodeReader.read(
                 self,
                 requests.stream()
                         .flatMap(request -> request.codes().stream().limit(AttachmentRequest.CODES_MAX))
                         .toList());
-        Map<Code, IssuedItem> located = visibleCodes.locate(self, codes.values());
+        Map<Code, IssuedItem> located = visibleCodeReader.locate(self, codes.values());
         Map<String, IssuedItem> items = new HashMap<>();
         codes.forEach((text, code) -> Optional.ofNullable(located.get(code)).ifPresent(item -> items.put(text, item)));
         return items;

@@ -5,10 +5,10 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
 public class AttachmentReader {
     /** @param file its SHA-256 */
-    public record ItemFile(Translated kind, String file) {}
+    public record ItemFile(BilingualText kind, String file) {}
 
     private final UnitOfWork unitOfWork;
     private final AttachmentAccess access;
@@ -85,7 +85,7 @@ public class AttachmentReader {
     }
 
     /** What the own brand holds for one of its items: the certificate of its record, and its attachments. */
-    public List<ItemFile> held(String ref, int index, List<StoredRecord> records) {
+    public List<ItemFile> held(String ref, int index, List<PartRecordEntry> records) {
         return scope(ref)
                 .filter(AttachmentScope::isOwn)
                 .map(scope -> unitOfWork.readDatabaseOf(
@@ -93,10 +93,10 @@ public class AttachmentReader {
                 .orElse(List.of());
     }
 
-    private List<ItemFile> held(AttachmentScope scope, String ref, Run.Span item, List<StoredRecord> records) {
+    private List<ItemFile> held(AttachmentScope scope, String ref, Run.Span item, List<PartRecordEntry> records) {
         return Stream.concat(
                         heldFiles.held(records).stream()
-                                .map(hash -> new ItemFile(Translated.of("part.conformity"), hash)),
+                                .map(hash -> new ItemFile(BilingualText.of("part.conformity"), hash)),
                         heldFiles.attachments(ref, item, records, subjects.lotsOf(ref, item)).stream()
                                 .map(one -> new ItemFile(scope.kinds().label(one.kind()), one.file())))
                 .distinct()

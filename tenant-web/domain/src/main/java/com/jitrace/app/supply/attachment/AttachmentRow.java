@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 
 /**
  * An attachment with the words for its reader.
@@ -11,9 +11,9 @@ import com.jitrace.app.text.Translated;
  * @param maker the name of a heat's maker, or ""
  * @param lot the label of its lot, or ""
  */
-public record AttachmentRow(FileAttachment attachment, Translated kind, String author, String maker, String lot) {
+public record AttachmentRow(FileAttachment attachment, BilingualText kind, String author, String maker, String lot) {
     /** Like "Heat H4711". */
-    public Translated subject() {
+    public BilingualText subject() {
         return describe(attachment.subject(), lot);
     }
 
@@ -25,12 +25,12 @@ public record AttachmentRow(FileAttachment attachment, Translated kind, String a
         return attachment.isPending() ? "attachment.state.pending" : "attachment.state.recorded";
     }
 
-    static Translated describe(AttachmentSubject subject, String lot) {
+    static BilingualText describe(AttachmentSubject subject, String lot) {
         return switch (subject) {
             case AttachmentSubject.Items items ->
-                Translated.by(language -> ItemNumbers.forPeople(items.name(), Texts.in(language)));
-            case AttachmentSubject.ProductionLot any -> Translated.of("attachment.of-lot", lot);
-            case AttachmentSubject.Heat heat -> Translated.of("attachment.of-heat", heat.number());
+                BilingualText.by(language -> ItemNumbers.forPeople(items.name(), Texts.in(language)));
+            case AttachmentSubject.ProductionLot any -> BilingualText.of("attachment.of-lot", lot);
+            case AttachmentSubject.Heat heat -> BilingualText.of("attachment.of-heat", heat.number());
         };
     }
 }

@@ -4,8 +4,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.feature.FeatureUse;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.part.StoredRecord;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.table.SaveResult;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -40,21 +40,21 @@ public class AttachmentService {
      *
      * @param party a supplier's own party for the brand, or ""
      */
-    public ListOutcome attach(String party, AttachmentRequest request) {
+    public SaveResult attach(String party, AttachmentRequest request) {
         return access.find(party)
                 .map(scope -> planner.plan(scope, List.of(request)))
-                .map(plan -> plan.faults().isEmpty() ? writer.write(plan) : new ListOutcome.NotStored(plan.faults()))
-                .orElseGet(() -> ListOutcome.NotStored.of("party", "attachment.no-brand"));
+                .map(plan -> plan.faults().isEmpty() ? writer.write(plan) : new SaveResult.NotStored(plan.faults()))
+                .orElseGet(() -> SaveResult.NotStored.of("party", "attachment.no-brand"));
     }
 
     /** A certificate for the parts of a record. */
-    public record LateCertificate(StoredRecord record, String file, String name) {}
+    public record LateCertificate(PartRecordEntry record, String file, String name) {}
 
     /** The caller has found the records in the brand's own database, and knows that they lack these files. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public ListOutcome attachCertificates(List<LateCertificate> certificates) {
+    public SaveResult attachCertificates(List<LateCertificate> certificates) {
         AttachmentPlan plan = planner.planCertificates(access.find("").orElseThrow(), certificates);
-        return plan.faults().isEmpty() ? writer.write(plan) : new ListOutcome.NotStored(plan.faults());
+        return plan.faults().isEmpty() ? writer.write(plan) : new SaveResult.NotStored(plan.faults());
     }
 
     /** The file counts no more, and stays in the list. Only the brand may, so that a supplier cannot take back what parts were accepted with. */

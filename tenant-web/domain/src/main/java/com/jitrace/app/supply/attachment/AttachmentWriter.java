@@ -1,11 +1,11 @@
 package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.media.FileArchive;
-import com.jitrace.app.goods.media.SharingFiles;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.goods.media.MediaFileCopier;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.chain.entry.Note;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -20,41 +20,41 @@ class AttachmentWriter {
     private static final int NOTES_PER_SUBMISSION_MAX = 500;
 
     private final UnitOfWork unitOfWork;
-    private final SharingFiles sharing;
-    private final Organisations organisations;
+    private final MediaFileCopier mediaFileCopier;
+    private final OrganisationDirectory organisationDirectory;
     private final Outbox outbox;
     private final AttachmentRepository attachmentRepository;
 
     @Inject
     AttachmentWriter(
             UnitOfWork unitOfWork,
-            SharingFiles sharing,
-            Organisations organisations,
+            MediaFileCopier mediaFileCopier,
+            OrganisationDirectory organisationDirectory,
             Outbox outbox,
             AttachmentRepository attachmentRepository) {
         this.unitOfWork = unitOfWork;
-        this.sharing = sharing;
-        this.organisations = organisations;
+        this.mediaFileCopier = mediaFileCopier;
+        this.organisationDirectory = organisationDirectory;
         this.outbox = outbox;
         this.attachmentRepository = attachmentRepository;
     }
 
     /** Stores all new attachments of a plan, or none. The submissions are the brand's, so a partner is not told them. */
-    ListOutcome write(AttachmentPlan plan) {
+    SaveResult write(AttachmentPlan plan) {
         AttachmentScope scope = plan.scope();
         List<FileAttachment> added = plan.drafts().stream()
                 .filter(AttachmentPlan.Draft::isNew)
                 .map(draft -> attachment(scope, draft))
                 .toList();
-        Optional<String> refusal = sharing.handOver(
+        Optional<String> refusal = mediaFileCopier.handOver(
                 scope.party().organisation(),
                 scope.brand(),
                 added.stream().map(FileAttachment::file).distinct().toList());
         if (refusal.isPresent()) {
-            return ListOutcome.NotStored.of("file", refusal.get());
+            return SaveResult.NotStored.of("file", refusal.get());
         }
         // the brand signs, so that a consumer's proof needs no partner's authorisation
-        String signer = organisations.brandParty(scope.brand());
+        String signer = organisationDirectory.brandParty(scope.brand());
         List<Long> submissions = unitOfWork.inDatabaseOf(scope.brand(), () -> {
             List<Long> rows = new ArrayList<>();
             for (int from = 0; from < added.size(); from += NOTES_PER_SUBMISSION_MAX) {
@@ -70,7 +70,7 @@ class AttachmentWriter {
             }
             return rows;
         });
-        return new ListOutcome.Stored(
+        return new SaveResult.Stored(
                 added.stream().map(FileAttachment::id).toList(),
                 added.size(),
                 0,

@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.context.FileFacts;
-import com.jitrace.app.goods.media.MediaCleanupRepository;
 import com.jitrace.app.goods.media.MediaFile;
+import com.jitrace.app.goods.media.MediaFileQueries;
+import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.spi.packfile.PackFile;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,23 +18,23 @@ import java.util.stream.Stream;
 /** Reads the files that a brand holds for its items, in its open database. The caller has checked who may know. */
 @ApplicationScoped
 public class HeldFileQueries implements FileFacts {
-    private final MediaCleanupRepository mediaCleanupRepository;
+    private final MediaFileQueries mediaFileQueries;
     private final AttachmentRepository attachmentRepository;
     private final PartRepository partRepository;
 
     @Inject
     public HeldFileQueries(
-            MediaCleanupRepository mediaCleanupRepository,
+            MediaFileQueries mediaFileQueries,
             AttachmentRepository attachmentRepository,
             PartRepository partRepository) {
-        this.mediaCleanupRepository = mediaCleanupRepository;
+        this.mediaFileQueries = mediaFileQueries;
         this.attachmentRepository = attachmentRepository;
         this.partRepository = partRepository;
     }
 
     @Override
     public OfItems of(PackFile rules, String ref, Run.Span items) {
-        List<StoredRecord> records = records(ref, items);
+        List<PartRecordEntry> records = records(ref, items);
         Set<String> held = held(records);
         return new HeldFiles(
                 attachmentRepository,
@@ -46,7 +46,7 @@ public class HeldFileQueries implements FileFacts {
     }
 
     /** Those on any of these items, their heats or these lots, newest first. */
-    List<FileAttachment> attachments(String ref, Run.Span items, List<StoredRecord> records, Set<String> lots) {
+    List<FileAttachment> attachments(String ref, Run.Span items, List<PartRecordEntry> records, Set<String> lots) {
         HeldFiles all = new HeldFiles(
                 attachmentRepository, new AttachmentKinds(List.of()), ref, items, records, record -> false);
         return newestFirst(
@@ -63,7 +63,7 @@ public class HeldFileQueries implements FileFacts {
     }
 
     /** Whether this file is or was attached to the record's parts. */
-    public boolean isAttached(String file, StoredRecord record) {
+    public boolean isAttached(String file, PartRecordEntry record) {
         AttachmentSubject items = new AttachmentSubject.Items(record.ref(), record.first(), record.last());
         return attachmentRepository.ofFiles(Set.of(file)).stream()
                 .anyMatch(one -> one.subject().overlaps(items));
@@ -85,15 +85,15 @@ public class HeldFileQueries implements FileFacts {
                 .toList();
     }
 
-    List<StoredRecord> records(String ref, Run.Span items) {
+    List<PartRecordEntry> records(String ref, Run.Span items) {
         return partRepository.records(ref, items.first(), items.last()).stream()
                 .filter(record -> !partRepository.isRefused(record))
                 .toList();
     }
 
     /** The certificates of these records that are here, and not only named. */
-    Set<String> held(List<StoredRecord> records) {
-        return mediaCleanupRepository
+    Set<String> held(List<PartRecordEntry> records) {
+        return mediaFileQueries
                 .findAll(records.stream().map(HeldFileQueries::certificate).toList())
                 .values()
                 .stream()
@@ -102,7 +102,7 @@ public class HeldFileQueries implements FileFacts {
                 .collect(Collectors.toSet());
     }
 
-    static String certificate(StoredRecord record) {
+    static String certificate(PartRecordEntry record) {
         return record.content().optionalText("certificate").orElse("");
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.context.FileFacts;
-import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -31,8 +31,8 @@ final class HeldFiles implements FileFacts.OfItems {
             AttachmentKinds kinds,
             String ref,
             Run.Span items,
-            List<StoredRecord> records,
-            Predicate<StoredRecord> isCertified) {
+            List<PartRecordEntry> records,
+            Predicate<PartRecordEntry> isCertified) {
         this.repository = repository;
         this.kinds = kinds;
         attachedFrom.put(0, new ArrayList<>());
@@ -47,7 +47,7 @@ final class HeldFiles implements FileFacts.OfItems {
                                 .toList())
                         .stream()
                         .collect(Collectors.groupingBy(FileAttachment::subject));
-        for (StoredRecord record : records) {
+        for (PartRecordEntry record : records) {
             add(record.first(), record.last(), byHeat.getOrDefault(AttachmentSubject.Heat.of(record), List.of()));
             if (isCertified.test(record)) {
                 certified.set(record.first(), record.last() + 1);

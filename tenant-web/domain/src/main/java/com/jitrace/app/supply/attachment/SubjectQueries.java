@@ -7,9 +7,9 @@ import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.JourneyGrouper;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.sync.readmodel.SharedJourneys;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -34,7 +34,7 @@ class SubjectQueries {
     private final ProductRepository productRepository;
     private final PartnershipRepository partnershipRepository;
     private final PartRepository partRepository;
-    private final SharedJourneys sharedJourneys;
+    private final JourneyGrouper journeyGrouper;
 
     @Inject
     SubjectQueries(
@@ -44,7 +44,7 @@ class SubjectQueries {
             ProductRepository productRepository,
             PartnershipRepository partnershipRepository,
             PartRepository partRepository,
-            SharedJourneys sharedJourneys) {
+            JourneyGrouper journeyGrouper) {
         this.readModelQueries = readModelQueries;
         this.lotRepository = lotRepository;
 
@@ -52,7 +52,7 @@ class SubjectQueries {
         this.productRepository = productRepository;
         this.partnershipRepository = partnershipRepository;
         this.partRepository = partRepository;
-        this.sharedJourneys = sharedJourneys;
+        this.journeyGrouper = journeyGrouper;
     }
 
     /** Those in force that let a partner register parts or release goods. */
@@ -66,7 +66,7 @@ class SubjectQueries {
     /** Those of these items that the party registered or released. */
     BitSet madeBy(String party, String ref, List<Run.Span> items) {
         BitSet made = new BitSet();
-        sharedJourneys.of(ref, items, Set.of()).stream()
+        journeyGrouper.of(ref, items, Set.of()).stream()
                 .filter(journey -> journey.events().stream()
                         .anyMatch(event ->
                                 MAKING.contains(event.act()) && event.author().equals(party)))

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.consent;
 
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -49,7 +49,7 @@ public class SupplyConsent {
 
     /** The migration computes the same. */
     static String idOf(String party, String productId) {
-        return Secrets.sha256(party + productId).substring(0, 32);
+        return SecretTokens.sha256(party + productId).substring(0, 32);
     }
 
     /** Only the newest request can be approved. */

@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.consent;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.util.List;
@@ -18,12 +18,12 @@ class SupplyConsentNotifications {
     private static final String MAKERS_PAGE = "/console/partners.xhtml";
 
     @Produces
-    Subscriber notifier(Notifying notifying, Organisations organisations) {
-        return new Notifier("supply-consent-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator, OrganisationDirectory organisationDirectory) {
+        return new Notifier("supply-consent-notifications", notificationCreator)
                 .on(
                         SupplyConsentChanged.TYPE,
                         SupplyConsentChanged.class,
-                        (maker, change) -> organisations
+                        (maker, change) -> organisationDirectory
                                 .partyById(change.party())
                                 .map(supplier -> message(change, senders(maker, supplier.organisation()))))
                 .on(
@@ -32,7 +32,7 @@ class SupplyConsentNotifications {
                         recall -> toMaker("supply.customer-recalled", recall.summary()));
     }
 
-    private static Notifier.Message message(SupplyConsentChanged change, Addressees senders) {
+    private static Notifier.Message message(SupplyConsentChanged change, NotificationRecipients senders) {
         return switch (change.state()) {
             case REQUESTED -> toMaker("supply.consent-requested", change.summary());
             case UNCONFIRMED -> toMaker("supply.consent-unconfirmed", change.summary());
@@ -43,13 +43,13 @@ class SupplyConsentNotifications {
     }
 
     private static Notifier.Message toMaker(String kind, String summary) {
-        return Addressees.roles(Role.BRAND_ADMIN).get(kind, summary, MAKERS_PAGE);
+        return NotificationRecipients.roles(Role.BRAND_ADMIN).get(kind, summary, MAKERS_PAGE);
     }
 
-    private static Addressees senders(OrganisationId maker, OrganisationId sender) {
+    private static NotificationRecipients senders(OrganisationId maker, OrganisationId sender) {
         return sender.equals(maker)
-                ? Addressees.roles(Role.BRAND_USER)
-                : new Addressees.InOrganisations(
+                ? NotificationRecipients.roles(Role.BRAND_USER)
+                : new NotificationRecipients.InOrganisations(
                         List.of(sender), Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER));
     }
 }

@@ -2,9 +2,9 @@ package com.jitrace.app.supply.consent;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.approval.ApprovalQuestion;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
-import com.jitrace.app.organisation.approval.Question;
-import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.consent.SupplyConsent.SupplyConsentState;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -39,7 +39,7 @@ public class SupplyConsentService {
     private final SupplyConsentRepository consents;
     private final SupplyNameService names;
     private final SupplyDecisionService decisions;
-    private final TwoPersons twoPersons;
+    private final ApprovalService approvalService;
 
     @Inject
     SupplyConsentService(
@@ -47,12 +47,12 @@ public class SupplyConsentService {
             SupplyConsentRepository consents,
             SupplyNameService names,
             SupplyDecisionService decisions,
-            TwoPersons twoPersons) {
+            ApprovalService approvalService) {
         this.unitOfWork = unitOfWork;
         this.consents = consents;
         this.names = names;
         this.decisions = decisions;
-        this.twoPersons = twoPersons;
+        this.approvalService = approvalService;
     }
 
     /** The last changed comes first. */
@@ -99,12 +99,13 @@ public class SupplyConsentService {
 
     private Outcome ask(ListedConsent found, String kind) {
         String id = found.consent().getId();
-        Question question = new Question(kind, found.names().summary(), CanonicalJson.EMPTY.with(CONSENT, id));
+        ApprovalQuestion question =
+                new ApprovalQuestion(kind, found.names().summary(), CanonicalJson.EMPTY.with(CONSENT, id));
         return new Asked(waitingRequest(found.consent())
                 .filter(request -> request.kind().equals(kind))
                 .orElseGet(() -> unitOfWork.inTransaction(() -> {
                     SupplyConsent consent = consents.lock(id).orElseThrow();
-                    ApprovalRequest request = twoPersons.ask(question);
+                    ApprovalRequest request = approvalService.ask(question);
                     consent.await(request.id());
                     return request;
                 }))
@@ -128,6 +129,6 @@ public class SupplyConsentService {
     }
 
     private Optional<ApprovalRequest> waitingRequest(SupplyConsent consent) {
-        return twoPersons.find(consent.getApproval()).filter(ApprovalRequest::isWaiting);
+        return approvalService.find(consent.getApproval()).filter(ApprovalRequest::isWaiting);
     }
 }

@@ -4,9 +4,9 @@ import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.goods.supplied.SupplyLinksChanged;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
-import com.jitrace.app.organisation.approval.Decidable;
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.consent.SupplyConsent.SupplyConsentState;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,7 +20,7 @@ class SupplyDecisionService {
     private final UnitOfWork unitOfWork;
     private final SupplyConsentRepository consents;
     private final SupplyLinkRepository links;
-    private final Events events;
+    private final EventPublisher eventPublisher;
     private final SecurityLog log;
 
     @Inject
@@ -28,27 +28,27 @@ class SupplyDecisionService {
             UnitOfWork unitOfWork,
             SupplyConsentRepository consents,
             SupplyLinkRepository links,
-            Events events,
+            EventPublisher eventPublisher,
             SecurityLog log) {
         this.unitOfWork = unitOfWork;
         this.consents = consents;
         this.links = links;
-        this.events = events;
+        this.eventPublisher = eventPublisher;
         this.log = log;
     }
 
-    Decidable.Execution allow(ApprovalRequest request) {
+    ApprovalHandler.Execution allow(ApprovalRequest request) {
         return execute(
                 request,
                 consent -> change(
                         consent, SupplyConsentState.ALLOWED, SecurityEvent.Kind.SUPPLY_ALLOWED, request.subject()));
     }
 
-    Decidable.Execution voidSupply(ApprovalRequest request) {
+    ApprovalHandler.Execution voidSupply(ApprovalRequest request) {
         return execute(request, consent -> {
             for (String ref : links.standingBatches(consent.getParty(), consent.getProductId())) {
                 links.voidAll(consent.getParty(), ref, unitOfWork.now());
-                events.publish(new SupplyLinksChanged(unitOfWork.newId(), ref));
+                eventPublisher.publish(new SupplyLinksChanged(unitOfWork.newId(), ref));
             }
             change(consent, SupplyConsentState.VOIDED, SecurityEvent.Kind.SUPPLY_VOIDED, request.subject());
         });
@@ -64,20 +64,20 @@ class SupplyDecisionService {
         consent.await(request);
     }
 
-    private Decidable.Execution execute(ApprovalRequest request, Consumer<SupplyConsent> decision) {
+    private ApprovalHandler.Execution execute(ApprovalRequest request, Consumer<SupplyConsent> decision) {
         SupplyConsent consent = consents.lock(request.content().text(SupplyConsentService.CONSENT))
                 .orElseThrow();
         if (!consent.getApproval().equals(request.id())) {
-            return new Decidable.Hindered("supply.consent-overtaken", List.of());
+            return new ApprovalHandler.Hindered("supply.consent-overtaken", List.of());
         }
         decision.accept(consent);
-        return new Decidable.Executed("supply-consent:" + consent.getId());
+        return new ApprovalHandler.Executed("supply-consent:" + consent.getId());
     }
 
     private void change(SupplyConsent consent, SupplyConsentState next, SecurityEvent.Kind kind, String summary) {
         consent.change(next, unitOfWork.now());
         log.recordInTransaction(unitOfWork.user(), kind, summary);
-        events.publish(
+        eventPublisher.publish(
                 new SupplyConsentChanged(unitOfWork.newId(), consent.getId(), consent.getParty(), next, summary));
     }
 }

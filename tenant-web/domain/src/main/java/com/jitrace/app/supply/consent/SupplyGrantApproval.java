@@ -1,15 +1,15 @@
 package com.jitrace.app.supply.consent;
 
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
-import com.jitrace.app.organisation.approval.Decidable;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
 
 /** A supply hands codes to another brand, so a second administrator approves it, like a list of codes. */
 @ApplicationScoped
-class SupplyGrantApproval implements Decidable.WithRepositories {
+class SupplyGrantApproval implements ApprovalHandler.WithRepositories {
     static final String KIND = "supply.allow";
 
     private final SupplyDecisionService decisions;

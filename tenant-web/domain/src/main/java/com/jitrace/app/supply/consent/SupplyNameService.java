@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.consent;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -11,22 +11,22 @@ import jakarta.inject.Inject;
 /** Finds the names of a consent's product, sender and customer. Call it outside transactions. */
 @ApplicationScoped
 class SupplyNameService {
-    private final Organisations organisations;
-    private final Catalogue catalogue;
+    private final OrganisationDirectory organisationDirectory;
+    private final ProductCatalogue productCatalogue;
 
     @Inject
-    SupplyNameService(Organisations organisations, Catalogue catalogue) {
-        this.organisations = organisations;
-        this.catalogue = catalogue;
+    SupplyNameService(OrganisationDirectory organisationDirectory, ProductCatalogue productCatalogue) {
+        this.organisationDirectory = organisationDirectory;
+        this.productCatalogue = productCatalogue;
     }
 
     SupplyNames of(OrganisationId maker, String party, String productId) {
-        Party supplier = organisations.partyById(party).orElseThrow();
-        Product product = catalogue.find(maker, productId).orElseThrow();
+        Party supplier = organisationDirectory.partyById(party).orElseThrow();
+        Product product = productCatalogue.find(maker, productId).orElseThrow();
         return new SupplyNames(product.name(), product.gtin(), name(supplier.organisation()), name(supplier.tenant()));
     }
 
     private String name(OrganisationId organisation) {
-        return organisations.find(organisation).orElseThrow().name();
+        return organisationDirectory.find(organisation).orElseThrow().name();
     }
 }

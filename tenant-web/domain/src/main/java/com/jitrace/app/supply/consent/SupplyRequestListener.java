@@ -1,13 +1,13 @@
 package com.jitrace.app.supply.consent;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.partner.PartnershipChanged;
+import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.part.ApprovedSources;
@@ -18,24 +18,24 @@ import java.util.Set;
 
 /** Asks a maker as soon as a customer and a sender have agreed on its goods, so that the first shipment need not wait. */
 @ApplicationScoped
-class SupplyRequestListener implements Subscriber {
-    private final Organisations organisations;
-    private final Partnerships partnerships;
+class SupplyRequestListener implements DomainEventListener {
+    private final OrganisationDirectory organisationDirectory;
+    private final PartnershipService partnershipService;
     private final ApprovedSources sources;
-    private final Catalogue catalogue;
+    private final ProductCatalogue productCatalogue;
     private final SupplyRequestService requests;
 
     @Inject
     SupplyRequestListener(
-            Organisations organisations,
-            Partnerships partnerships,
+            OrganisationDirectory organisationDirectory,
+            PartnershipService partnershipService,
             ApprovedSources sources,
-            Catalogue catalogue,
+            ProductCatalogue productCatalogue,
             SupplyRequestService requests) {
-        this.organisations = organisations;
-        this.partnerships = partnerships;
+        this.organisationDirectory = organisationDirectory;
+        this.partnershipService = partnershipService;
         this.sources = sources;
-        this.catalogue = catalogue;
+        this.productCatalogue = productCatalogue;
         this.requests = requests;
     }
 
@@ -54,17 +54,17 @@ class SupplyRequestListener implements Subscriber {
         String party = event.type().equals(CodesGranted.TYPE)
                 ? event.as(CodesGranted.class).supplier()
                 : event.as(PartnershipChanged.class).party();
-        organisations
+        organisationDirectory
                 .partyById(party)
-                .filter(supplier -> partnerships.newestState(supplier) == PartnershipState.ACTIVE)
+                .filter(supplier -> partnershipService.newestState(supplier) == PartnershipState.ACTIVE)
                 .ifPresent(this::request);
         return Result.DONE;
     }
 
     private void request(Party supplier) {
         for (String gtin : sources.gtins(supplier)) {
-            for (Party atMaker : organisations.parties(supplier.organisation(), PartyScope.ACTIVE)) {
-                catalogue
+            for (Party atMaker : organisationDirectory.parties(supplier.organisation(), PartyScope.ACTIVE)) {
+                productCatalogue
                         .withGtin(atMaker.tenant(), gtin)
                         .ifPresent(product ->
                                 requests.request(atMaker.tenant(), supplier.id(), product.id(), () -> false));

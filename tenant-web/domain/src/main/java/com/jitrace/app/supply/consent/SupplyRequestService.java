@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.consent;
 
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.consent.SupplyConsent.SupplyConsentState;
@@ -18,7 +18,7 @@ public class SupplyRequestService {
     private final SupplyConsentRepository consents;
     private final SupplyLinkRepository links;
     private final SupplyNameService names;
-    private final Events events;
+    private final EventPublisher eventPublisher;
     private final Clock clock;
 
     @Inject
@@ -27,13 +27,13 @@ public class SupplyRequestService {
             SupplyConsentRepository consents,
             SupplyLinkRepository links,
             SupplyNameService names,
-            Events events,
+            EventPublisher eventPublisher,
             Clock clock) {
         this.databases = databases;
         this.consents = consents;
         this.links = links;
         this.names = names;
-        this.events = events;
+        this.eventPublisher = eventPublisher;
         this.clock = clock;
     }
 
@@ -58,7 +58,7 @@ public class SupplyRequestService {
             SupplyConsentState first =
                     supplied || running ? SupplyConsentState.UNCONFIRMED : SupplyConsentState.REQUESTED;
             consents.add(party, productId, first, supplied, clock.millis());
-            events.publish(new SupplyConsentChanged(id, id, party, first, summary));
+            eventPublisher.publish(new SupplyConsentChanged(id, id, party, first, summary));
             return consents.lock(id).orElseThrow().getState();
         });
     }
@@ -78,7 +78,7 @@ public class SupplyRequestService {
         String summary = names.of(maker, party, productId).summary();
         databases.inTransaction(maker, () -> {
             consents.lock(id).orElseThrow().markRecalled(recalledAt);
-            events.publish(new SupplyRecalled(id, recalledAt, summary));
+            eventPublisher.publish(new SupplyRecalled(id, recalledAt, summary));
             return true;
         });
     }

@@ -1,15 +1,15 @@
 package com.jitrace.app.supply.consent;
 
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.approval.ApprovalHandler;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
-import com.jitrace.app.organisation.approval.Decidable;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Set;
 
 /** Voiding takes a customer's recall off the items' pages, so a second administrator approves it, like the lifting of a recall. */
 @ApplicationScoped
-class SupplyVoidingApproval implements Decidable.WithRepositories {
+class SupplyVoidingApproval implements ApprovalHandler.WithRepositories {
     static final String KIND = "supply.void";
 
     private final SupplyDecisionService decisions;

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.decision;
 
-import com.jitrace.app.supply.gate.Expectation;
+import com.jitrace.app.supply.gate.GatePartNumbers;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -12,68 +12,73 @@ import java.util.Set;
  * A gate's decision about a part. It depends only on facts, the gate's settings and measurements, not on a clock, a database or the chain.
  *
  * @param decision the result
- * @param reasons against the part, in the order of {@link Reason}; empty when it is accepted
+ * @param reasons against the part, in the order of {@link GateRefusalReason}; empty when it is accepted
  */
-public record GateDecision(Decision decision, List<Reason> reasons) {
+public record GateDecision(GateVerdictKind decision, List<GateRefusalReason> reasons) {
     public GateDecision {
         reasons = List.copyOf(reasons);
-        if ((decision == Decision.ACCEPT) != reasons.isEmpty()) {
+        if ((decision == GateVerdictKind.ACCEPT) != reasons.isEmpty()) {
             throw new IllegalArgumentException(decision + " with the reasons " + reasons);
         }
     }
 
     /** The decision for these reasons; the most severe one counts. */
-    public static GateDecision because(Collection<Reason> reasons) {
-        Decision hardest = reasons.stream()
-                .map(Reason::decision)
+    public static GateDecision because(Collection<GateRefusalReason> reasons) {
+        GateVerdictKind hardest = reasons.stream()
+                .map(GateRefusalReason::decision)
                 .max(Comparator.naturalOrder())
-                .orElse(Decision.ACCEPT);
+                .orElse(GateVerdictKind.ACCEPT);
         return new GateDecision(hardest, reasons.stream().sorted().distinct().toList());
     }
 
     /** The decision from the known facts, before any measurement. */
-    public static GateDecision of(ScanFacts facts, Expectation expected) {
+    public static GateDecision of(ScanFacts facts, GatePartNumbers expected) {
         if (facts instanceof ScanFacts.Known known) {
             return because(reasons(known, expected));
         }
         return because(List.of(
                 facts instanceof ScanFacts.NoCode
-                        ? Reason.NO_CODE
-                        : facts instanceof ScanFacts.Mistyped ? Reason.MISTYPED : Reason.UNKNOWN));
+                        ? GateRefusalReason.NO_CODE
+                        : facts instanceof ScanFacts.Mistyped
+                                ? GateRefusalReason.MISTYPED
+                                : GateRefusalReason.UNKNOWN));
     }
 
-    private static Set<Reason> reasons(ScanFacts.Known known, Expectation expected) {
-        Set<Reason> reasons = EnumSet.noneOf(Reason.class);
+    private static Set<GateRefusalReason> reasons(ScanFacts.Known known, GatePartNumbers expected) {
+        Set<GateRefusalReason> reasons = EnumSet.noneOf(GateRefusalReason.class);
         switch (known.where()) {
-            case ENDED -> reasons.add(Reason.CANCELLED);
-            case HERE, BUILT_IN -> reasons.add(Reason.ALREADY_RECEIVED);
-            case ELSEWHERE -> reasons.add(Reason.NOT_ADDRESSED);
-            case ARRIVING_IN_UNIT -> reasons.add(Reason.IN_UNIT);
+            case ENDED -> reasons.add(GateRefusalReason.CANCELLED);
+            case HERE, BUILT_IN -> reasons.add(GateRefusalReason.ALREADY_RECEIVED);
+            case ELSEWHERE -> reasons.add(GateRefusalReason.NOT_ADDRESSED);
+            case ARRIVING_IN_UNIT -> reasons.add(GateRefusalReason.IN_UNIT);
             case ARRIVING -> {
                 // no reason against it
             }
         }
         if (!known.authorisedThen() || !known.authorisedNow()) {
-            reasons.add(Reason.NOT_AUTHORISED);
+            reasons.add(GateRefusalReason.NOT_AUTHORISED);
         }
         if (!expected.products().contains(known.product())) {
-            reasons.add(expected.elsewhere().contains(known.product()) ? Reason.WRONG_PLACE : Reason.WRONG_PART);
+            reasons.add(
+                    expected.elsewhere().contains(known.product())
+                            ? GateRefusalReason.WRONG_PLACE
+                            : GateRefusalReason.WRONG_PART);
         }
         if (known.warnings().recalled()) {
-            reasons.add(Reason.RECALLED);
+            reasons.add(GateRefusalReason.RECALLED);
         }
         if (known.warnings().held()) {
-            reasons.add(Reason.ON_HOLD);
+            reasons.add(GateRefusalReason.ON_HOLD);
         }
         if (known.warnings().expired().isPresent()) {
-            reasons.add(Reason.AGAINST_RULE);
+            reasons.add(GateRefusalReason.AGAINST_RULE);
         }
         reasons.addAll(known.warnings().lasting());
         return reasons;
     }
 
     /** The same decision with further reasons from measurements. */
-    public GateDecision and(Collection<Reason> more) {
+    public GateDecision and(Collection<GateRefusalReason> more) {
         return because(
                 java.util.stream.Stream.concat(reasons.stream(), more.stream()).toList());
     }
@@ -83,34 +88,39 @@ public record GateDecision(Decision decision, List<Reason> reasons) {
      * it is inside already.
      */
     GateDecision afterAcceptingOffline() {
-        return decision == Decision.ACCEPT
+        return decision == GateVerdictKind.ACCEPT
                 ? this
                 : new GateDecision(
-                        Decision.QUARANTINE,
-                        and(List.of(Reason.ACCEPTED_OFFLINE)).reasons());
+                        GateVerdictKind.QUARANTINE,
+                        and(List.of(GateRefusalReason.ACCEPTED_OFFLINE)).reasons());
     }
 
     /** For a part whose record may still come: it waits, unless something else speaks against it. Its reason stays one that programs know. */
     public Optional<GateDecision> awaitingRecord(boolean isKnown) {
-        Set<Reason> ofMissingRecord =
-                EnumSet.of(Reason.MISTYPED, Reason.UNKNOWN, Reason.NOT_ADDRESSED, Reason.NOT_AUTHORISED);
-        return Optional.of(
-                        new GateDecision(Decision.QUARANTINE, List.of(isKnown ? Reason.NOT_ADDRESSED : Reason.UNKNOWN)))
+        Set<GateRefusalReason> ofMissingRecord = EnumSet.of(
+                GateRefusalReason.MISTYPED,
+                GateRefusalReason.UNKNOWN,
+                GateRefusalReason.NOT_ADDRESSED,
+                GateRefusalReason.NOT_AUTHORISED);
+        return Optional.of(new GateDecision(
+                        GateVerdictKind.QUARANTINE,
+                        List.of(isKnown ? GateRefusalReason.NOT_ADDRESSED : GateRefusalReason.UNKNOWN)))
                 .filter(waiting -> !isAccepted() && ofMissingRecord.containsAll(reasons));
     }
 
     public boolean awaitsRecord() {
-        return decision == Decision.QUARANTINE
-                && (reasons.equals(List.of(Reason.NOT_ADDRESSED)) || reasons.equals(List.of(Reason.UNKNOWN)));
+        return decision == GateVerdictKind.QUARANTINE
+                && (reasons.equals(List.of(GateRefusalReason.NOT_ADDRESSED))
+                        || reasons.equals(List.of(GateRefusalReason.UNKNOWN)));
     }
 
     public boolean isAccepted() {
-        return decision == Decision.ACCEPT;
+        return decision == GateVerdictKind.ACCEPT;
     }
 
     /** Whether a second person may accept the part; every reason must allow it. */
     public boolean isOverridable() {
-        return !reasons.isEmpty() && reasons.stream().allMatch(Reason::isOverridable);
+        return !reasons.isEmpty() && reasons.stream().allMatch(GateRefusalReason::isOverridable);
     }
 
     /** A good part that a device put aside is not accepted yet, because it still lies among the bad ones. */
@@ -118,7 +128,7 @@ public record GateDecision(Decision decision, List<Reason> reasons) {
         return switch (offline) {
             case NOTHING -> this;
             case LET_IN -> afterAcceptingOffline();
-            case PUT_ASIDE -> isAccepted() ? and(List.of(Reason.TO_FETCH)) : this;
+            case PUT_ASIDE -> isAccepted() ? and(List.of(GateRefusalReason.TO_FETCH)) : this;
         };
     }
 
@@ -127,11 +137,13 @@ public record GateDecision(Decision decision, List<Reason> reasons) {
         if (isAccepted()) {
             return PartState.IN;
         }
-        return reasons.contains(Reason.TO_FETCH) ? PartState.FETCH : PartState.ASIDE;
+        return reasons.contains(GateRefusalReason.TO_FETCH) ? PartState.FETCH : PartState.ASIDE;
     }
 
     /** Whether its entries on the chain change custody. */
     public boolean moves() {
-        return isAccepted() || reasons.contains(Reason.OPENED) || reasons.contains(Reason.SENT_BACK);
+        return isAccepted()
+                || reasons.contains(GateRefusalReason.OPENED)
+                || reasons.contains(GateRefusalReason.SENT_BACK);
     }
 }

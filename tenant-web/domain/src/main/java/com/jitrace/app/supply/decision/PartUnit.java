@@ -27,9 +27,9 @@ public record PartUnit(String id, int parts, List<FaultyRange> troubles) impleme
      * Parts of a unit that must not come in.
      *
      * @param ref of their batch of codes
-     * @param reasons at least one, in the order of {@link Reason}
+     * @param reasons at least one, in the order of {@link GateRefusalReason}
      */
-    public record FaultyRange(String ref, Run.Span span, List<Reason> reasons) {
+    public record FaultyRange(String ref, Run.Span span, List<GateRefusalReason> reasons) {
         public FaultyRange {
             reasons = List.copyOf(reasons);
         }
@@ -50,7 +50,7 @@ public record PartUnit(String id, int parts, List<FaultyRange> troubles) impleme
     }
 
     /** The reasons that concern the unit itself and none of its parts. */
-    public List<Reason> ownOf(List<Reason> reasons) {
+    public List<GateRefusalReason> ownOf(List<GateRefusalReason> reasons) {
         return reasons.stream()
                 .filter(reason ->
                         troubles.stream().noneMatch(some -> some.reasons().contains(reason)))
@@ -81,7 +81,7 @@ public record PartUnit(String id, int parts, List<FaultyRange> troubles) impleme
                     some.text("ref"),
                     new Run.Span((int) some.whole("first"), (int) some.whole("last")),
                     Arrays.stream(some.text("reasons").split(" "))
-                            .map(Reason::valueOf)
+                            .map(GateRefusalReason::valueOf)
                             .toList()));
         }
         return troubles;

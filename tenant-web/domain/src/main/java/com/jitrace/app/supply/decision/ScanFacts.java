@@ -28,7 +28,7 @@ public sealed interface ScanFacts {
             return new Known(product, place, authorisedThen, authorisedNow, warnings);
         }
 
-        public Known with(List<Reason> lasting) {
+        public Known with(List<GateRefusalReason> lasting) {
             return new Known(
                     product,
                     where,
@@ -60,7 +60,7 @@ public sealed interface ScanFacts {
     }
 
     /** Reasons not to use the part. */
-    record Warnings(boolean recalled, boolean held, Optional<LocalDate> expired, List<Reason> lasting) {
+    record Warnings(boolean recalled, boolean held, Optional<LocalDate> expired, List<GateRefusalReason> lasting) {
         public Warnings(boolean recalled, boolean held) {
             this(recalled, held, Optional.empty(), List.of());
         }

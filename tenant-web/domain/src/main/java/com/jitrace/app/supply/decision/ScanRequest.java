@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.decision;
 
-import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.specification.MeasuredValues;
 import java.util.Optional;
 
 /**
@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param offline what the device did with the part by itself
  */
 public record ScanRequest(
-        Optional<String> clientId, String seen, Optional<Long> at, Optional<Measured> measured, Offline offline) {
+        Optional<String> clientId, String seen, Optional<Long> at, Optional<MeasuredValues> measured, Offline offline) {
     /** What a device without a network told the clerk. */
     public enum Offline {
         NOTHING,

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.decision;
 
-import com.jitrace.app.supply.gate.Expectation;
+import com.jitrace.app.supply.gate.GatePartNumbers;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -19,15 +19,15 @@ public record UnitDecision(GateDecision decision, List<PartUnit.FaultyRange> tro
         troubles = List.copyOf(troubles);
     }
 
-    public static UnitDecision of(UnitFacts unit, Expectation expected) {
-        Optional<Reason> own = own(unit);
+    public static UnitDecision of(UnitFacts unit, GatePartNumbers expected) {
+        Optional<GateRefusalReason> own = own(unit);
         if (own.isPresent()) {
             return new UnitDecision(GateDecision.because(List.of(own.get())), List.of());
         }
         List<PartUnit.FaultyRange> troubles = new ArrayList<>();
-        Set<Reason> all = EnumSet.noneOf(Reason.class);
+        Set<GateRefusalReason> all = EnumSet.noneOf(GateRefusalReason.class);
         for (UnitFacts.Stretch stretch : unit.parts()) {
-            List<Reason> reasons =
+            List<GateRefusalReason> reasons =
                     GateDecision.of(loose(stretch.facts()), expected).reasons();
             if (!reasons.isEmpty()) {
                 all.addAll(reasons);
@@ -37,16 +37,16 @@ public record UnitDecision(GateDecision decision, List<PartUnit.FaultyRange> tro
         return new UnitDecision(GateDecision.because(all), troubles);
     }
 
-    private static Optional<Reason> own(UnitFacts unit) {
+    private static Optional<GateRefusalReason> own(UnitFacts unit) {
         if (unit.parts().isEmpty()) {
-            return Optional.of(Reason.EMPTY_UNIT);
+            return Optional.of(GateRefusalReason.EMPTY_UNIT);
         }
         return switch (unit.where()) {
             case ARRIVING -> Optional.empty();
-            case ARRIVING_IN_UNIT -> Optional.of(Reason.IN_UNIT);
-            case HERE, BUILT_IN -> Optional.of(Reason.ALREADY_RECEIVED);
-            case ELSEWHERE -> Optional.of(Reason.NOT_ADDRESSED);
-            case ENDED -> Optional.of(Reason.CANCELLED);
+            case ARRIVING_IN_UNIT -> Optional.of(GateRefusalReason.IN_UNIT);
+            case HERE, BUILT_IN -> Optional.of(GateRefusalReason.ALREADY_RECEIVED);
+            case ELSEWHERE -> Optional.of(GateRefusalReason.NOT_ADDRESSED);
+            case ENDED -> Optional.of(GateRefusalReason.CANCELLED);
         };
     }
 

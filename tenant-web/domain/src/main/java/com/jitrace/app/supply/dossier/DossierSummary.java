@@ -2,8 +2,8 @@ package com.jitrace.app.supply.dossier;
 
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
-import com.jitrace.app.supply.trace.Node;
 import com.jitrace.app.supply.trace.Trace;
+import com.jitrace.app.supply.trace.TraceNode;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -25,8 +25,8 @@ final class DossierSummary {
         Texts texts = Texts.in(Language.ENGLISH);
         StringBuilder summary = new StringBuilder();
         int bytes = 0;
-        for (Node node : trace.nodes()) {
-            if (node.content() instanceof Node.Items stop) {
+        for (TraceNode node : trace.nodes()) {
+            if (node.content() instanceof TraceNode.Items stop) {
                 int first = stop.items().span().first();
                 for (PartSource part : sources.read(
                         stop.items().ref(),

@@ -1,17 +1,17 @@
 package com.jitrace.app.supply.dossier;
 
-import com.jitrace.app.limit.Slots;
+import com.jitrace.app.limit.WorkSlots;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.attachment.FileAttachment;
+import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.part.StoredRecord;
-import com.jitrace.app.supply.trace.Origin;
 import com.jitrace.app.supply.trace.Trace;
-import com.jitrace.app.sync.document.OpeningRepository;
+import com.jitrace.app.supply.trace.TraceOrigin;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.SealedStep;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.chain.checkpoint.Certificate;
@@ -43,43 +43,43 @@ class DossierWriter {
 
     private static final long WAIT_MILLIS_MAX = 10_000;
 
-    static final Slots SLOTS = new Slots("dossiers", AT_ONCE_MAX, WAIT_MILLIS_MAX);
+    static final WorkSlots SLOTS = new WorkSlots("dossiers", AT_ONCE_MAX, WAIT_MILLIS_MAX);
 
     private final ChainGateway chain;
     private final Databases databases;
-    private final NamedDocuments named;
+    private final DossierDocumentCollector dossierDocumentCollector;
     private final SecurityLog log;
-    private final ToldEntries told;
+    private final DossierEntryCollector dossierEntryCollector;
     private final PartRepository partRepository;
-    private final OpeningRepository openingRepository;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
 
     @Inject
     DossierWriter(
             ChainGateway chain,
             Databases databases,
-            NamedDocuments named,
+            DossierDocumentCollector dossierDocumentCollector,
             SecurityLog log,
-            ToldEntries told,
+            DossierEntryCollector dossierEntryCollector,
             PartRepository partRepository,
-            OpeningRepository openingRepository) {
-        this.told = told;
+            CommitmentOpeningRepository commitmentOpeningRepository) {
+        this.dossierEntryCollector = dossierEntryCollector;
         this.chain = chain;
         this.databases = databases;
-        this.named = named;
+        this.dossierDocumentCollector = dossierDocumentCollector;
         this.log = log;
         this.partRepository = partRepository;
-        this.openingRepository = openingRepository;
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
     /** The entries about the goods of a trace that the organisation may see. */
     SortedSet<Long> leaves(OrganisationId self, Trace trace) {
-        return databases.inTransaction(self, () -> told.leaves(trace));
+        return databases.inTransaction(self, () -> dossierEntryCollector.leaves(trace));
     }
 
-    /** Throws {@link com.jitrace.app.limit.Busy} when too many are written at the same time. */
-    MakingDossiers.Outcome write(
+    /** Throws {@link com.jitrace.app.limit.NoFreeSlotException} when too many are written at the same time. */
+    DossierService.Outcome write(
             SignedIn who,
-            List<Origin.Stretch> items,
+            List<TraceOrigin.Stretch> items,
             SortedSet<Long> leaves,
             Map<String, byte[]> ways,
             List<FileAttachment> attachments,
@@ -87,30 +87,31 @@ class DossierWriter {
         return new OneCheckpoint(chain)
                 .prove(leaves)
                 .map(proofs -> SLOTS.work(() -> pack(who, items, proofs, ways, attachments, summary)))
-                .orElseGet(() -> new MakingDossiers.NotMade("dossier.not-yet"));
+                .orElseGet(() -> new DossierService.NotMade("dossier.not-yet"));
     }
 
-    private MakingDossiers.Outcome pack(
+    private DossierService.Outcome pack(
             SignedIn who,
-            List<Origin.Stretch> items,
+            List<TraceOrigin.Stretch> items,
             List<EntryProof> proofs,
             Map<String, byte[]> ways,
             List<FileAttachment> attachments,
             String summary) {
         OrganisationId self = who.organisation();
-        List<String> texts = new ArrayList<>(
-                proofs.stream().map(proof -> NamedDocuments.text(proof.leaf())).toList());
+        List<String> texts = new ArrayList<>(proofs.stream()
+                .map(proof -> DossierDocumentCollector.text(proof.leaf()))
+                .toList());
         SortedSet<String> hashes = texts.stream()
-                .flatMap(text -> NamedDocuments.hashes(text).stream())
+                .flatMap(text -> DossierDocumentCollector.hashes(text).stream())
                 .collect(Collectors.toCollection(java.util.TreeSet::new));
         List<Opening> records = databases.inTransaction(self, () -> records(items, hashes));
-        records.forEach(record -> texts.add(NamedDocuments.text(record.canonicalValue())));
+        records.forEach(record -> texts.add(DossierDocumentCollector.text(record.canonicalValue())));
         List<CanonicalJson> opened = Stream.concat(
                         attachments.stream().flatMap(one -> Stream.of(one.document(), one.details())),
                         databases.readOnly(self, () -> sealedSteps(hashes)).stream())
                 .toList();
         opened.forEach(document -> texts.add(document.toString()));
-        Optional<SortedMap<String, ItemDossier.Document>> documents = named.of(
+        Optional<SortedMap<String, ItemDossier.Document>> documents = dossierDocumentCollector.of(
                 self,
                 texts,
                 attachments.stream()
@@ -121,9 +122,9 @@ class DossierWriter {
                 .forEach(content -> all.put(Hash.over(content).hex(), ItemDossier.Document.of(content))));
         documents.ifPresent(all -> ways.forEach((hash, content) -> all.put(hash, ItemDossier.Document.of(content))));
         if (documents.isEmpty() || documents.get().size() > DOCUMENTS_MAX) {
-            return new MakingDossiers.NotMade("dossier.too-large");
+            return new DossierService.NotMade("dossier.too-large");
         }
-        Origin.Stretch item = items.get(0);
+        TraceOrigin.Stretch item = items.get(0);
         Run.Span span = item.span();
         ItemDossier pack = new ItemDossier(
                 item.ref() + "/" + span.first(),
@@ -136,12 +137,12 @@ class DossierWriter {
         String name = item.ref() + "-" + span.first() + ".zip";
         DossierFile zip = DossierFile.of(pack);
         log.record(who, SecurityEvent.Kind.EXPORT, name);
-        return new MakingDossiers.Made(name, zip);
+        return new DossierService.Made(name, zip);
     }
 
     /** The documents of the own steps among these commitments; only the brand and a step's author have them. */
     private List<CanonicalJson> sealedSteps(SortedSet<String> commitments) {
-        return openingRepository.findAll(commitments).stream()
+        return commitmentOpeningRepository.findAll(commitments).stream()
                 .flatMap(opening -> SealedStep.of(opening).stream())
                 .flatMap(step -> Stream.concat(Stream.of(step.list()), step.values().stream()))
                 .toList();
@@ -156,7 +157,7 @@ class DossierWriter {
     }
 
     /** The records to which the entries refer. Records that the chain refused or does not have yet are left out. */
-    private List<Opening> records(List<Origin.Stretch> items, SortedSet<String> named) {
+    private List<Opening> records(List<TraceOrigin.Stretch> items, SortedSet<String> named) {
 
         return items.stream()
                 .flatMap(some -> partRepository
@@ -164,7 +165,7 @@ class DossierWriter {
                         .stream())
                 .filter(record -> named.contains(record.commitment()))
                 .collect(Collectors.toMap(
-                        StoredRecord::commitment, StoredRecord::opening, (a, b) -> a, java.util.TreeMap::new))
+                        PartRecordEntry::commitment, PartRecordEntry::opening, (a, b) -> a, java.util.TreeMap::new))
                 .values()
                 .stream()
                 .toList();

@@ -22,7 +22,7 @@ public class GatePartRepository {
     }
 
     /** The part numbers of a gate and those of the other open gates. */
-    public Expectation expectation(String gate) {
+    public GatePartNumbers expectation(String gate) {
         // with the gates, which the caller then finds in its session
         List<GatePart> all = session
                 .createQuery(
@@ -35,7 +35,7 @@ public class GatePartRepository {
         Set<String> here = new HashSet<>();
         Set<String> others = new HashSet<>();
         all.forEach(part -> (part.gateId().equals(gate) ? here : others).add(part.productId()));
-        return new Expectation(here, others);
+        return new GatePartNumbers(here, others);
     }
 
     /** The part numbers of a gate, even if it is closed. */

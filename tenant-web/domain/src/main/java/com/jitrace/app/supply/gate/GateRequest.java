@@ -10,7 +10,7 @@ import java.util.Set;
  * @param site up to 80 characters
  * @param products part numbers that it expects, by product id
  */
-public record GateRequest(String name, String region, String site, Set<String> products, Sampling sampling) {
+public record GateRequest(String name, String region, String site, Set<String> products, SamplingPlan sampling) {
     public static final int TEXT_CHARACTERS_MAX = 80;
     public static final int PRODUCTS_MAX = 1_000;
 

@@ -22,7 +22,7 @@ public class ReceivingGate {
     private String site;
 
     @Enumerated(EnumType.STRING)
-    private Sampling.Plan sampling;
+    private SamplingPlan.Plan sampling;
 
     @Column(name = "sampling_n")
     private int samplingN;
@@ -66,8 +66,8 @@ public class ReceivingGate {
         return site;
     }
 
-    public Sampling sampling() {
-        return new Sampling(sampling, samplingN);
+    public SamplingPlan sampling() {
+        return new SamplingPlan(sampling, samplingN);
     }
 
     public String openedBy() {

@@ -25,8 +25,8 @@ public final class PartObstacles {
 
     private record OfRun(BitSet recalled, BitSet held) {}
 
-    private final BlockedParts blocked;
-    private final BlockedContents.Found contents;
+    private final BlockedPartFinder blocked;
+    private final BlockedContentFinder.Found contents;
     private final String product;
     private final String ref;
     private final long now;
@@ -34,7 +34,12 @@ public final class PartObstacles {
     private final Map<Run, OfRun> runs = new HashMap<>();
 
     PartObstacles(
-            BlockedParts blocked, BlockedContents.Found contents, String product, String ref, long now, String region) {
+            BlockedPartFinder blocked,
+            BlockedContentFinder.Found contents,
+            String product,
+            String ref,
+            long now,
+            String region) {
         this.blocked = blocked;
         this.contents = contents;
         this.product = product;

@@ -5,7 +5,7 @@ import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.goods.supplied.Pairing;
+import com.jitrace.app.goods.supplied.SupplyPairing;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.Run;
@@ -36,7 +36,7 @@ final class MirroredUnits {
             UnitRepository unitRepository,
             UnitLabelRepository unitLabelRepository,
             Supplier<String> ids,
-            List<Pairing> all) {
+            List<SupplyPairing> all) {
 
         Function<String, Optional<NewUnit>> mirror = unit -> byOriginal.computeIfAbsent(
                 unit,
@@ -44,7 +44,7 @@ final class MirroredUnits {
                         .sscc(unit)
                         .filter(label -> unitRepository.contents(unit).isEmpty())
                         .map(label -> new NewUnit(ids.get(), label, new ArrayList<>(), new TreeSet<>())));
-        for (Pairing pairs : all) {
+        for (SupplyPairing pairs : all) {
             int next = 0;
             for (ItemMap.Part<String> part : unitsAtSale(itemEventRepository, pairs)) {
                 Selection.Range standIns = new Selection.Range(pairs.standInRef(), next, next + part.count() - 1);
@@ -60,7 +60,8 @@ final class MirroredUnits {
         }
     }
 
-    private static List<ItemMap.Part<String>> unitsAtSale(ItemEventRepository itemEventRepository, Pairing pairs) {
+    private static List<ItemMap.Part<String>> unitsAtSale(
+            ItemEventRepository itemEventRepository, SupplyPairing pairs) {
         BatchItems items = new BatchItems(pairs.ref(), pairs.items());
         ItemMap<String> units = new ItemMap<>("");
         itemEventRepository.near(pairs.ref(), Run.Span.of(items), Long.MAX_VALUE).stream()

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.link;
 
-import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialIndex;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -22,7 +22,7 @@ class SupplyOriginQueries {
 
     /** The partner that brought the labels of this batch, if any did. */
     Optional<String> supplierOf(String ref) {
-        return serials.adoption(ref).map(Adoption::party).filter(party -> !party.isEmpty());
+        return serials.adoption(ref).map(SerialAdoption::party).filter(party -> !party.isEmpty());
     }
 
     /** The batch for whose items this one stands in. */

@@ -4,8 +4,8 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -27,7 +27,7 @@ public class SupplyOriginService {
     private record Origin(String party, IssuedBatch batch) {}
 
     private final Databases databases;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final CodeLookup codeLookup;
     private final SupplyOriginQueries origins;
     private final SupplyLinkRepository links;
@@ -35,12 +35,12 @@ public class SupplyOriginService {
     @Inject
     SupplyOriginService(
             Databases databases,
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             CodeLookup codeLookup,
             SupplyOriginQueries origins,
             SupplyLinkRepository links) {
         this.databases = databases;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.codeLookup = codeLookup;
         this.origins = origins;
         this.links = links;
@@ -67,7 +67,7 @@ public class SupplyOriginService {
     boolean wereVoided(BatchItems items, OrganisationId customer) {
         return codeLookup.findBatch(items.batch()).stream()
                 .flatMap(batch -> databases.readOnly(batch.brand(), () -> links.voidedSuppliers(items)).stream())
-                .flatMap(party -> organisations.partyById(party).stream())
+                .flatMap(party -> organisationDirectory.partyById(party).stream())
                 .anyMatch(supplier -> supplier.tenant().equals(customer));
     }
 
@@ -99,7 +99,7 @@ public class SupplyOriginService {
     private Optional<Origin> origin(IssuedBatch standIns) {
         return databases
                 .readOnly(standIns.brand(), () -> origins.supplierOf(standIns.ref()))
-                .flatMap(organisations::partyById)
+                .flatMap(organisationDirectory::partyById)
                 .flatMap(supplier -> databases
                         .readOnly(supplier.organisation(), () -> origins.originalOf(standIns.ref()))
                         .flatMap(codeLookup::findBatch)

@@ -3,9 +3,9 @@ package com.jitrace.app.supply.link;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.organisation.partner.Partnerships;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.supply.consent.SupplyConsent.SupplyConsentState;
 import com.jitrace.app.supply.consent.SupplyRequestService;
@@ -19,35 +19,35 @@ import java.util.Optional;
 /** Decides whether a sender may supply goods: it needs an active partnership with the customer, and their makers' consent. Call it outside transactions. */
 @ApplicationScoped
 class SupplyPermissionService {
-    private final Organisations organisations;
-    private final Partnerships partnerships;
+    private final OrganisationDirectory organisationDirectory;
+    private final PartnershipService partnershipService;
     private final SupplyOriginService origins;
     private final SupplyRequestService requests;
 
     @Inject
     SupplyPermissionService(
-            Organisations organisations,
-            Partnerships partnerships,
+            OrganisationDirectory organisationDirectory,
+            PartnershipService partnershipService,
             SupplyOriginService origins,
             SupplyRequestService requests) {
-        this.organisations = organisations;
-        this.partnerships = partnerships;
+        this.organisationDirectory = organisationDirectory;
+        this.partnershipService = partnershipService;
         this.origins = origins;
         this.requests = requests;
     }
 
     Party supplier(Action.Supply supply) {
-        return organisations.partyById(supply.party()).orElseThrow();
+        return organisationDirectory.partyById(supply.party()).orElseThrow();
     }
 
     String customerName(Party supplier) {
-        return organisations.find(supplier.tenant()).orElseThrow().name();
+        return organisationDirectory.find(supplier.tenant()).orElseThrow().name();
     }
 
     Optional<Refusal> partnershipRefusal(Party supplier) {
-        return switch (organisations.hasEnded(supplier.tenant())
+        return switch (organisationDirectory.hasEnded(supplier.tenant())
                 ? PartnershipState.ENDED
-                : partnerships.state(supplier)) {
+                : partnershipService.state(supplier)) {
             case ACTIVE -> Optional.empty();
             case OFFERED -> Optional.of(new Refusal("", "supply.not-accepted"));
             case ENDED -> Optional.of(new Refusal("", "partners.not-for-shipping"));
@@ -85,8 +85,10 @@ class SupplyPermissionService {
                 refusals.add(new Refusal(
                                 batch.gtin().value(),
                                 state.hasEnded() ? "supply.consent-ended" : "supply.needs-consent")
-                        .withArguments(
-                                organisations.find(batch.brand()).orElseThrow().name()));
+                        .withArguments(organisationDirectory
+                                .find(batch.brand())
+                                .orElseThrow()
+                                .name()));
             }
         }
         return refusals.stream().findFirst();

@@ -2,11 +2,11 @@ package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.expected.ItemLists;
 import com.jitrace.app.goods.selection.Pieces;
-import com.jitrace.app.goods.supplied.Pairing;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
+import com.jitrace.app.goods.supplied.SupplyPairing;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.link.SupplyShipment.SupplyStage;
-import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.BatchItems;
@@ -35,7 +35,7 @@ public class SupplyShipmentRepository {
     public static final Sql OPEN_COUNT = Sql.of("(SELECT COUNT(*) FROM supply_shipment WHERE ?)", IS_OPEN);
 
     /** @param cameBack whether the customer has sent any back */
-    record SupplyLine(long id, String shipment, Pairing pairs, boolean cameBack) {}
+    record SupplyLine(long id, String shipment, SupplyPairing pairs, boolean cameBack) {}
 
     private final Session session;
 
@@ -48,7 +48,7 @@ public class SupplyShipmentRepository {
     public Pieces asOwn(Pieces items) {
         Pieces own = items;
         for (SupplyLine line : ofStandIns(items.refs())) {
-            Pairing pairs = line.pairs();
+            SupplyPairing pairs = line.pairs();
             BitSet standIns = items.indices(pairs.standInRef());
             own = own.without(Pieces.of(pairs.standInRef(), standIns))
                     .or(Pieces.of(pairs.ref(), pairs.originalsOf(standIns)));
@@ -57,9 +57,9 @@ public class SupplyShipmentRepository {
     }
 
     /** The records of stand-ins repeat the numbers of the sender's own items. */
-    public List<StoredRecord> withoutStandIns(List<StoredRecord> records) {
+    public List<PartRecordEntry> withoutStandIns(List<PartRecordEntry> records) {
         Set<String> standIns =
-                standInsAmong(records.stream().map(StoredRecord::ref).collect(Collectors.toSet()));
+                standInsAmong(records.stream().map(PartRecordEntry::ref).collect(Collectors.toSet()));
         return records.stream()
                 .filter(record -> !standIns.contains(record.ref()))
                 .toList();

@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.goods.code.Quota;
+import com.jitrace.app.goods.code.CodeQuotaCalculator;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -15,25 +15,25 @@ import java.util.Optional;
 @ApplicationScoped
 public class ApprovedSources {
     private final Databases databases;
-    private final Allotments allotments;
-    private final Mandates mandates;
-    private final Accounts accounts;
-    private final Quota quota;
+    private final AllotmentLookup allotmentLookup;
+    private final SupplierAuthorisationChecker supplierAuthorisationChecker;
+    private final AccountService accountService;
+    private final CodeQuotaCalculator codeQuotaCalculator;
     private final PartAllotmentRepository partAllotmentRepository;
 
     @Inject
     ApprovedSources(
             Databases databases,
-            Allotments allotments,
-            Mandates mandates,
-            Accounts accounts,
-            Quota quota,
+            AllotmentLookup allotmentLookup,
+            SupplierAuthorisationChecker supplierAuthorisationChecker,
+            AccountService accountService,
+            CodeQuotaCalculator codeQuotaCalculator,
             PartAllotmentRepository partAllotmentRepository) {
         this.databases = databases;
-        this.allotments = allotments;
-        this.mandates = mandates;
-        this.accounts = accounts;
-        this.quota = quota;
+        this.allotmentLookup = allotmentLookup;
+        this.supplierAuthorisationChecker = supplierAuthorisationChecker;
+        this.accountService = accountService;
+        this.codeQuotaCalculator = codeQuotaCalculator;
         this.partAllotmentRepository = partAllotmentRepository;
     }
 
@@ -44,7 +44,7 @@ public class ApprovedSources {
     }
 
     public Optional<Allotment> find(Party supplier, String gtin) {
-        return databases.readOnly(supplier.tenant(), () -> allotments.withSource(supplier.id(), gtin));
+        return databases.readOnly(supplier.tenant(), () -> allotmentLookup.withSource(supplier.id(), gtin));
     }
 
     /** Why so many of these goods cannot be supplied now. */
@@ -58,21 +58,24 @@ public class ApprovedSources {
 
     /** The administrator in whose name the stand-ins are issued. */
     Optional<SignedIn> issuer(Party supplier, String gtin) {
-        return find(supplier, gtin).map(Allotment::grantedBy).flatMap(accounts::byId);
+        return find(supplier, gtin).map(Allotment::grantedBy).flatMap(accountService::byId);
     }
 
     /** In a transaction on the manufacturer's database. */
     Optional<Refusal> refusal(Party supplier, String gtin, int count) {
-        Optional<Allotment> allotment = allotments.withSource(supplier.id(), gtin);
+        Optional<Allotment> allotment = allotmentLookup.withSource(supplier.id(), gtin);
         if (allotment.isEmpty()) {
             return Optional.of(new Refusal(gtin, "supply.not-approved"));
-        } else if (!mandates.covers(supplier.id(), allotment.get().productId())) {
+        } else if (!supplierAuthorisationChecker.covers(
+                supplier.id(), allotment.get().productId())) {
             return Optional.of(new Refusal(gtin, "part.not-authorised-now"));
         }
-        long left = allotment.get().granted() - allotments.drawn(allotment.get());
+        long left = allotment.get().granted() - allotmentLookup.drawn(allotment.get());
         if (count > left) {
             return Optional.of(new Refusal(gtin, "supply.over-grant").withArguments(Math.max(0, left)));
         }
-        return count > quota.left() ? Optional.of(new Refusal(gtin, "serials.brand-licence")) : Optional.empty();
+        return count > codeQuotaCalculator.left()
+                ? Optional.of(new Refusal(gtin, "serials.brand-licence"))
+                : Optional.empty();
     }
 }

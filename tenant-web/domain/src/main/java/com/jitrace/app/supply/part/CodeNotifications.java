@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.projection.EntryCertified;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,8 +23,9 @@ class CodeNotifications {
     }
 
     @Produces
-    Subscriber notifier(Notifying notifying, Catalogue catalogue, Databases databases) {
-        return new Notifier("part-code-notifications", notifying)
+    DomainEventListener notifier(
+            NotificationCreator notificationCreator, ProductCatalogue productCatalogue, Databases databases) {
+        return new Notifier("part-code-notifications", notificationCreator)
                 .on(
                         "entry.issue",
                         EntryCertified.class,
@@ -33,19 +34,19 @@ class CodeNotifications {
                                         .readOnly(manufacturer, () -> partDrawRepository.drawerOf(issue.subject()))
                                         .stream()
                                         .findFirst()
-                                        .map(supplier -> new Addressees.AtSupplier(supplier)
+                                        .map(supplier -> new NotificationRecipients.AtSupplier(supplier)
                                                 .get("part.ready", issue.subject(), "/console/supplies.xhtml")))
                 .on(
                         CodesDrawn.TYPE,
                         CodesDrawn.class,
-                        drawn -> Addressees.person(drawn.grantedBy())
+                        drawn -> NotificationRecipients.person(drawn.grantedBy())
                                 .get("part.drawn", drawn.supplierName() + " " + drawn.batch(), "/console/parts.xhtml"))
                 .on(
                         CodesGranted.TYPE,
                         CodesGranted.class,
-                        (manufacturer, granted) -> catalogue
+                        (manufacturer, granted) -> productCatalogue
                                 .find(manufacturer, granted.product())
-                                .map(product -> new Addressees.AtSupplier(granted.supplier())
+                                .map(product -> new NotificationRecipients.AtSupplier(granted.supplier())
                                         .get("part.granted", product.name(), "/console/supplies.xhtml")));
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.outbox.OutboxMessage;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Collection;
@@ -42,24 +42,25 @@ public class MakerQueries {
     }
 
     /** A maker's records with these serial numbers or, if they have none, lots; without those that the chain refused. */
-    public List<StoredRecord> records(
+    public List<PartRecordEntry> records(
             String maker, String product, Collection<String> serials, Collection<String> lots) {
         return session.createQuery("""
-                        from StoredRecord r where r.authorParty = :maker and r.productId = :product
+                        from PartRecordEntry r where r.authorParty = :maker and r.productId = :product
                           and (r.serial in :serials or r.serial = '' and r.lot in :lots)
-                          and not exists (select o.id from OutboxRow o where o.id = r.outboxId and o.state = :refused)""", StoredRecord.class)
+                          and not exists (select o.id from OutboxMessage o where o.id = r.outboxId and o.state = :refused)""", PartRecordEntry.class)
                 .setParameter("maker", maker)
                 .setParameter("product", product)
                 .setParameterList("serials", serials)
                 .setParameterList("lots", lots)
-                .setParameter("refused", OutboxRow.State.REFUSED)
+                .setParameter("refused", OutboxMessage.State.REFUSED)
                 .setReadOnly(true)
                 .list();
     }
 
     /** All records of a batch, in the order of its items. */
-    public List<StoredRecord> records(String ref) {
-        return session.createQuery("from StoredRecord r where r.ref = :ref order by r.firstIndex", StoredRecord.class)
+    public List<PartRecordEntry> records(String ref) {
+        return session.createQuery(
+                        "from PartRecordEntry r where r.ref = :ref order by r.firstIndex", PartRecordEntry.class)
                 .setParameter("ref", ref)
                 .list();
     }

@@ -19,15 +19,16 @@ public class PartDrawRepository {
         this.session = session;
     }
 
-    public List<Draw> draws(Allotment allotment) {
-        return session.createQuery("from Draw d where d.allotmentId = :allotment order by d.drawnAt desc", Draw.class)
+    public List<DrawnBatch> draws(Allotment allotment) {
+        return session.createQuery(
+                        "from DrawnBatch d where d.allotmentId = :allotment order by d.drawnAt desc", DrawnBatch.class)
                 .setParameter("allotment", allotment.id())
                 .list();
     }
 
     /** Counts a batch that the manufacturer has issued for the supplier; under {@link #lock}. */
     public void addDraw(Allotment allotment, String ref, int count, String account, long now) {
-        session.persist(new Draw(ref, allotment.id(), count, account, now));
+        session.persist(new DrawnBatch(ref, allotment.id(), count, account, now));
     }
 
     /** A query for the supplier that has drawn the batch in this column. */
@@ -56,16 +57,16 @@ public class PartDrawRepository {
         return drawerOf(Sql.of("?", subject)).texts(session);
     }
 
-    void insert(Draw draw) {
+    void insert(DrawnBatch draw) {
         session.persist(draw);
     }
 
-    Optional<Draw> lock(String id) {
-        return RowLocks.lock(session, Draw.class, id);
+    Optional<DrawnBatch> lock(String id) {
+        return RowLocks.lock(session, DrawnBatch.class, id);
     }
 
-    Optional<Draw> find(String id) {
-        return Optional.ofNullable(session.find(Draw.class, id));
+    Optional<DrawnBatch> find(String id) {
+        return Optional.ofNullable(session.find(DrawnBatch.class, id));
     }
 
     void flush() {

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.label.Barcode;
-import com.jitrace.app.label.Figure;
+import com.jitrace.app.label.LabelElement;
 import com.jitrace.app.label.PageGrid;
 import com.jitrace.app.label.PdfLabels;
 import com.jitrace.app.label.Typesetter;
@@ -46,14 +46,14 @@ public record PartLabel(String link, String code, List<String> lines) {
         return pdf.toByteArray();
     }
 
-    private List<Figure> figures(Typesetter typesetter) {
+    private List<LabelElement> figures(Typesetter typesetter) {
         Barcode.Qr symbol = new Barcode.Qr(link);
-        List<Figure> figures = new ArrayList<>(List.of(new Figure.Symbol(
+        List<LabelElement> figures = new ArrayList<>(List.of(new LabelElement.Symbol(
                 MARGIN_MM, (GRID.height() - SYMBOL_MM) / 2, SYMBOL_MM / symbol.widthModules(), symbol)));
         Stream.concat(Stream.of(code), lines.stream())
                 .flatMap(line -> typesetter.wrap(line, LETTER_MM, TEXT_WIDTH_MM * SHRINKING_MAX, 1).stream())
                 .forEach(line -> figures.add(typesetter.fit(
-                        new Figure.Text(
+                        new LabelElement.Text(
                                 MARGIN_MM + SYMBOL_MM + GAP_MM, MARGIN_MM + figures.size() * LINE_MM, LETTER_MM, line),
                         TEXT_WIDTH_MM)));
         return figures;

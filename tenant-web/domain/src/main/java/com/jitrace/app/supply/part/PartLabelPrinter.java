@@ -1,15 +1,15 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.code.LabelAddresses;
-import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.LabelAddressFinder;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,24 +24,24 @@ import java.util.stream.IntStream;
 @ApplicationScoped
 public class PartLabelPrinter {
     private final UnitOfWork unitOfWork;
-    private final RevealingCodes revealing;
-    private final LabelAddresses addresses;
-    private final Supplying supplying;
+    private final CodeRevealService codeRevealService;
+    private final LabelAddressFinder labelAddressFinder;
+    private final SupplierPartService supplierPartService;
     private final SecurityLog log;
     private final MakerQueries makerQueries;
 
     @Inject
     PartLabelPrinter(
             UnitOfWork unitOfWork,
-            RevealingCodes revealing,
-            LabelAddresses addresses,
-            Supplying supplying,
+            CodeRevealService codeRevealService,
+            LabelAddressFinder labelAddressFinder,
+            SupplierPartService supplierPartService,
             SecurityLog log,
             MakerQueries makerQueries) {
         this.unitOfWork = unitOfWork;
-        this.revealing = revealing;
-        this.addresses = addresses;
-        this.supplying = supplying;
+        this.codeRevealService = codeRevealService;
+        this.labelAddressFinder = labelAddressFinder;
+        this.supplierPartService = supplierPartService;
         this.log = log;
         this.makerQueries = makerQueries;
     }
@@ -49,8 +49,8 @@ public class PartLabelPrinter {
     /** Empty unless the signed-in supplier has drawn the batch, is still authorised, and the batch has this index. */
     @Allowed(Role.SUPPLIER)
     public Optional<byte[]> printDrawn(String ref, int first) {
-        Caller.requireRecentFactor();
-        return supplying.drawn().stream()
+        RequestOrigin.requireRecentFactor();
+        return supplierPartService.drawn().stream()
                 .filter(draw -> draw.ref().equals(ref) && draw.there() && first >= 0 && first < draw.count())
                 .findFirst()
                 .flatMap(
@@ -65,14 +65,14 @@ public class PartLabelPrinter {
 
     private Optional<byte[]> print(String ref, int first, String part, String maker) {
         SignedIn who = unitOfWork.user();
-        IssuedBatch batch = revealing.findBatch(ref).orElseThrow();
+        IssuedBatch batch = codeRevealService.findBatch(ref).orElseThrow();
         int end = Math.min(batch.batchCount(), first + PartLabel.LABELS_PER_FILE_MAX);
-        BaseUrl address = addresses.of(batch.brand());
-        return revealing
-                .open(who.organisation(), RevealingCodes.CodePurpose.DRAWN_LIST, ref, end - first)
+        BaseUrl address = labelAddressFinder.of(batch.brand());
+        return codeRevealService
+                .open(who.organisation(), CodeRevealService.CodePurpose.DRAWN_LIST, ref, end - first)
                 .filter(codes -> !codes.isAdopted())
                 .map(codes -> {
-                    NavigableMap<Integer, StoredRecord> records = new TreeMap<>();
+                    NavigableMap<Integer, PartRecordEntry> records = new TreeMap<>();
                     unitOfWork
                             .inTransaction(() -> makerQueries.records(ref))
                             .forEach(one -> records.put(one.first(), one));
@@ -80,7 +80,7 @@ public class PartLabelPrinter {
                     return PartLabel.pdf(IntStream.range(first, end)
                             .mapToObj(index -> {
                                 String code = codes.code(index).value();
-                                Optional<StoredRecord> record = Optional.ofNullable(records.floorEntry(index))
+                                Optional<PartRecordEntry> record = Optional.ofNullable(records.floorEntry(index))
                                         .map(Map.Entry::getValue)
                                         .filter(one -> index <= one.last());
                                 // GS1 allows a number for use within a company in no Digital Link
@@ -91,11 +91,11 @@ public class PartLabelPrinter {
                                         link,
                                         code,
                                         List.of(
-                                                record.map(StoredRecord::serial)
+                                                record.map(PartRecordEntry::serial)
                                                         .filter(one -> !one.isEmpty())
                                                         .map("S/N "::concat)
                                                         .orElse(""),
-                                                record.map(StoredRecord::lot)
+                                                record.map(PartRecordEntry::lot)
                                                         .filter(one -> !one.isEmpty())
                                                         .map("LOT "::concat)
                                                         .orElse(""),

@@ -14,7 +14,7 @@ public class PartNumber {
     private String productId;
 
     @Enumerated(EnumType.STRING)
-    private Tracing tracing;
+    private TracingMode tracing;
 
     private int version;
     private long changedAt;
@@ -24,10 +24,10 @@ public class PartNumber {
 
     PartNumber(String productId) {
         this.productId = productId;
-        this.tracing = Tracing.PIECE;
+        this.tracing = TracingMode.PIECE;
     }
 
-    void specified(Tracing newTracing, int newVersion, long now) {
+    void specified(TracingMode newTracing, int newVersion, long now) {
         tracing = newTracing;
         version = newVersion;
         changedAt = now;
@@ -37,7 +37,7 @@ public class PartNumber {
         return productId;
     }
 
-    public Tracing tracing() {
+    public TracingMode tracing() {
         return tracing;
     }
 

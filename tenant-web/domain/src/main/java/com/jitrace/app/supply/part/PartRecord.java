@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.part;
 
-import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationDocument;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -33,7 +33,7 @@ public record PartRecord(
         String serial,
         String lot,
         String certificate,
-        Measured measured) {
+        MeasuredValues measured) {
     public static final int SERIAL_CHARACTERS_MAX = 80;
 
     private static final Pattern SUBJECT = Pattern.compile("[0-9A-Z]{5}/[0-9]{1,8}(-[0-9]{1,8})?");
@@ -142,7 +142,7 @@ public record PartRecord(
     }
 
     private CanonicalJson open(String name) {
-        Measured.Value value = measured.value(name).orElseThrow();
+        MeasuredValues.Value value = measured.value(name).orElseThrow();
         return CanonicalJson.EMPTY.with("name", name).with("unit", value.unit()).with("value", value.text());
     }
 
@@ -164,16 +164,16 @@ public record PartRecord(
      * @param opened canonical JSON of the sealed values that this organisation can open, by their commitment
      */
     public static Read read(CanonicalJson content, Map<String, CanonicalJson> opened) {
-        Map<String, Measured.Value> values = new LinkedHashMap<>();
+        Map<String, MeasuredValues.Value> values = new LinkedHashMap<>();
         Map<String, String> sealed = new LinkedHashMap<>();
         for (Json row : ((Json.Array) content.get("values").orElseThrow()).values()) {
             CanonicalJson value = (CanonicalJson) row;
             String seal = value.optionalText("sealed").orElse("");
             CanonicalJson shown = opened.get(seal);
             if (seal.isEmpty()) {
-                values.put(value.text("name"), new Measured.Value(value.text("value"), value.text("unit")));
+                values.put(value.text("name"), new MeasuredValues.Value(value.text("value"), value.text("unit")));
             } else if (shown != null) {
-                values.put(shown.text("name"), new Measured.Value(shown.text("value"), shown.text("unit")));
+                values.put(shown.text("name"), new MeasuredValues.Value(shown.text("value"), shown.text("unit")));
             } else {
                 sealed.put(value.text("name"), seal);
             }
@@ -185,7 +185,7 @@ public record PartRecord(
                 content.text("serial"),
                 content.optionalText("lot").orElse(""),
                 content.text("certificate"),
-                new Measured(values));
+                new MeasuredValues(values));
         return new Read(record, sealed);
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
@@ -84,16 +84,16 @@ public class PartRepository {
      * The records of an item or of its lot, newest first. Valid is only the one whose commitment is in the certified commission entry; the chain
      * refused the others or does not have them yet.
      */
-    public List<StoredRecord> records(String ref, int index) {
+    public List<PartRecordEntry> records(String ref, int index) {
         return records(ref, index, index);
     }
 
     /** The records of items first…last of a batch, newest first; at most 2,000. */
-    public List<StoredRecord> records(String ref, int first, int last) {
+    public List<PartRecordEntry> records(String ref, int first, int last) {
         return session.createQuery(
-                        "from StoredRecord r where r.ref = :ref and r.firstIndex <= :last and r.lastIndex >= :first"
+                        "from PartRecordEntry r where r.ref = :ref and r.firstIndex <= :last and r.lastIndex >= :first"
                                 + " order by r.writtenAt desc, r.firstIndex",
-                        StoredRecord.class)
+                        PartRecordEntry.class)
                 .setParameter("ref", ref)
                 .setParameter("first", first)
                 .setParameter("last", last)
@@ -120,13 +120,13 @@ public class PartRepository {
     }
 
     /** The records with this serial or lot number, of any maker. There is no limit, because a recall must reach the whole lot. */
-    public List<StoredRecord> numbered(String serial) {
+    public List<PartRecordEntry> numbered(String serial) {
         return serial.isEmpty()
                 ? List.of()
                 : session
                         .createQuery(
-                                "from StoredRecord r where r.serial = :serial or r.lot = :serial order by r.ref, r.firstIndex",
-                                StoredRecord.class)
+                                "from PartRecordEntry r where r.serial = :serial or r.lot = :serial order by r.ref, r.firstIndex",
+                                PartRecordEntry.class)
                         .setParameter("serial", serial)
                         .setReadOnly(true)
                         .list()
@@ -138,12 +138,12 @@ public class PartRepository {
     }
 
     /** The record with this commitment. */
-    public Optional<StoredRecord> opening(String commitment) {
-        return Optional.ofNullable(session.find(StoredRecord.class, commitment));
+    public Optional<PartRecordEntry> opening(String commitment) {
+        return Optional.ofNullable(session.find(PartRecordEntry.class, commitment));
     }
 
     /** A record as this organisation can read it; values that it cannot open stay sealed. */
-    public PartRecord.Read read(StoredRecord stored) {
+    public PartRecord.Read read(PartRecordEntry stored) {
         PartRecord.Read plain = PartRecord.read(stored.content(), Map.of());
         if (plain.sealed().isEmpty()) {
             return plain;
@@ -153,15 +153,16 @@ public class PartRepository {
         return PartRecord.read(stored.content(), opened);
     }
 
-    public List<StoredSeal> seals(StoredRecord stored) {
-        return session.createQuery("from StoredSeal s where s.recordCommitment = :record", StoredSeal.class)
+    public List<SealedValueOpening> seals(PartRecordEntry stored) {
+        return session.createQuery(
+                        "from SealedValueOpening s where s.recordCommitment = :record", SealedValueOpening.class)
                 .setParameter("record", stored.commitment())
                 .list();
     }
 
-    public void keep(StoredRecord stored, List<PartRecord.Seal> seals) {
+    public void keep(PartRecordEntry stored, List<PartRecord.Seal> seals) {
         session.persist(stored);
-        seals.forEach(seal -> session.persist(new StoredSeal(stored.commitment(), seal.opening())));
+        seals.forEach(seal -> session.persist(new SealedValueOpening(stored.commitment(), seal.opening())));
     }
 
     /** The rows of this organisation's outbox that register items of a batch. */
@@ -189,9 +190,9 @@ public class PartRepository {
                 .texts(session);
     }
 
-    List<StoredRecord> newestRecords(int rowsMax) {
+    List<PartRecordEntry> newestRecords(int rowsMax) {
         return session.createQuery(
-                        "from StoredRecord r order by r.writtenAt desc, r.ref, r.firstIndex", StoredRecord.class)
+                        "from PartRecordEntry r order by r.writtenAt desc, r.ref, r.firstIndex", PartRecordEntry.class)
                 .setMaxResults(rowsMax)
                 .list();
     }
@@ -209,23 +210,23 @@ public class PartRepository {
     }
 
     public List<String> refsWithRecords() {
-        return session.createQuery("select r.ref from StoredRecord r", String.class)
+        return session.createQuery("select r.ref from PartRecordEntry r", String.class)
                 .setMaxResults(1)
                 .list();
     }
 
     /** Changes of these records are no longer looked for, or stored. */
-    public void detach(List<StoredRecord> records) {
+    public void detach(List<PartRecordEntry> records) {
         records.forEach(session::detach);
     }
 
     /** Whether the chain has refused the submission of this record. */
-    public boolean isRefused(StoredRecord stored) {
+    public boolean isRefused(PartRecordEntry stored) {
         if (stored.outboxId() == 0) {
             return false;
         }
-        OutboxRow row = session.find(OutboxRow.class, stored.outboxId());
-        return row != null && row.state() == OutboxRow.State.REFUSED;
+        OutboxMessage row = session.find(OutboxMessage.class, stored.outboxId());
+        return row != null && row.state() == OutboxMessage.State.REFUSED;
     }
 
     /** Empties the session, so that reading many records takes little memory. Unflushed changes are lost. */

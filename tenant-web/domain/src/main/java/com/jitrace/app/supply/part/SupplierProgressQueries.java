@@ -16,14 +16,15 @@ public class SupplierProgressQueries {
     public record SupplierProgress(boolean makesParts, boolean hasDrawn, boolean hasRegistered, boolean hasShipped) {}
 
     private final UnitOfWork unitOfWork;
-    private final Supplying supplying;
+    private final SupplierPartService supplierPartService;
 
     private final OutboxRepository outboxRepository;
 
     @Inject
-    SupplierProgressQueries(UnitOfWork unitOfWork, Supplying supplying, OutboxRepository outboxRepository) {
+    SupplierProgressQueries(
+            UnitOfWork unitOfWork, SupplierPartService supplierPartService, OutboxRepository outboxRepository) {
         this.unitOfWork = unitOfWork;
-        this.supplying = supplying;
+        this.supplierPartService = supplierPartService;
 
         this.outboxRepository = outboxRepository;
     }
@@ -33,8 +34,9 @@ public class SupplierProgressQueries {
             return new SupplierProgress(true, true, true, true);
         }
         return new SupplierProgress(
-                supplying.offers().stream().anyMatch(offer -> offer.sources().isEmpty()),
-                !supplying.drawn().isEmpty(),
+                supplierPartService.offers().stream()
+                        .anyMatch(offer -> offer.sources().isEmpty()),
+                !supplierPartService.drawn().isEmpty(),
                 unitOfWork.inTransaction(() -> outboxRepository.hasAny(Act.COMMISSION.written())),
                 false);
     }

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.purchasing;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -41,38 +41,39 @@ public class OrderLinkService {
 
     private final UnitOfWork unitOfWork;
     private final OrderLinkRepository links;
-    private final OrderingParts orders;
+    private final PartOrderService partOrderService;
     private final SheetTargetFinder targets;
-    private final OrderLinkUsers users;
+    private final OrderLinkUserContext orderLinkUserContext;
     private final RandomGenerator random;
 
     @Inject
     OrderLinkService(
             UnitOfWork unitOfWork,
             OrderLinkRepository links,
-            OrderingParts orders,
+            PartOrderService partOrderService,
             SheetTargetFinder targets,
-            OrderLinkUsers users,
+            OrderLinkUserContext orderLinkUserContext,
             RandomGenerator random) {
         this.unitOfWork = unitOfWork;
         this.links = links;
-        this.orders = orders;
+        this.partOrderService = partOrderService;
         this.targets = targets;
-        this.users = users;
+        this.orderLinkUserContext = orderLinkUserContext;
         this.random = random;
     }
 
     /** Ends the order's earlier link. Empty unless the order is open and its supplier authorised. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Optional<NewLink> create(PartOrder.Key key) {
-        return orders.findOpen(key)
+        return partOrderService
+                .findOpen(key)
                 .filter(order -> targets.find(key.party(), key.product()).isPresent())
                 .map(order -> {
-                    String token = users.brandParty() + Secrets.random(random);
+                    String token = orderLinkUserContext.brandParty() + SecretTokens.random(random);
                     long until = unitOfWork.now() + VALID_MAX.toMillis();
-                    Grantor grantor = users.grantor();
+                    Grantor grantor = orderLinkUserContext.grantor();
                     return unitOfWork.inTransaction(() -> {
-                        links.replace(order.key(), Secrets.sha256(token), until, grantor);
+                        links.replace(order.key(), SecretTokens.sha256(token), until, grantor);
                         return new NewLink(new SecretText(PATH + token), until);
                     });
                 });
@@ -81,14 +82,15 @@ public class OrderLinkService {
     /** Empty for a link that is unknown or has ended. Otherwise the rest of this request works for the link's manufacturer. */
     public Optional<OpenLink> open(String token) {
         Matcher parts = TOKEN.matcher(token);
-        String hash = Secrets.sha256(token);
-        return (parts.matches() ? users.brand(parts.group(1)) : Optional.<Organisation>empty())
+        String hash = SecretTokens.sha256(token);
+        return (parts.matches() ? orderLinkUserContext.brand(parts.group(1)) : Optional.<Organisation>empty())
                 .flatMap(brand -> unitOfWork
                         .readDatabaseOf(brand.id(), () -> links.find(hash, unitOfWork.now(), UPLOADS_MAX))
-                        .filter(link -> users.mayStillMakeLinks(link.grantor()))
+                        .filter(link -> orderLinkUserContext.mayStillMakeLinks(link.grantor()))
                         .flatMap(link -> {
-                            users.actFor(brand, link.accountId());
-                            return orders.findOpen(link.key())
+                            orderLinkUserContext.actFor(brand, link.accountId());
+                            return partOrderService
+                                    .findOpen(link.key())
                                     .flatMap(order -> targets.find(link.partyId(), link.productId())
                                             .map(target -> new OpenLink(hash, brand.name(), order, target)));
                         }));

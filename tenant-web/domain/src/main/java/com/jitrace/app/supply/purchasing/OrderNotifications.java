@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.supply.registration.SupplierSheetReceived;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
@@ -13,17 +13,17 @@ import jakarta.enterprise.inject.Produces;
 @ApplicationScoped
 class OrderNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying) {
-        return new Notifier("part-order-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("part-order-notifications", notificationCreator)
                 .on(
                         PartOrderPlaced.TYPE,
                         PartOrderPlaced.class,
-                        order -> new Addressees.AtSupplier(order.supplier())
+                        order -> new NotificationRecipients.AtSupplier(order.supplier())
                                 .get("part.ordered", order.number(), "/console/deliveries.xhtml"))
                 .on(
                         SupplierSheetReceived.TYPE,
                         SupplierSheetReceived.class,
-                        sheet -> Addressees.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
+                        sheet -> NotificationRecipients.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
                                 .get(
                                         "part.sheet-received",
                                         sheet.supplierName() + " · " + sheet.order(),
@@ -31,12 +31,12 @@ class OrderNotifications {
                 .on(
                         PartOrderCancelled.TYPE,
                         PartOrderCancelled.class,
-                        order -> new Addressees.AtSupplier(order.supplier())
+                        order -> new NotificationRecipients.AtSupplier(order.supplier())
                                 .get("part.order-cancelled", order.number(), "/console/deliveries.xhtml"))
                 .on(
                         PartOrderPromised.TYPE,
                         PartOrderPromised.class,
-                        promise -> Addressees.person(promise.orderedBy())
+                        promise -> NotificationRecipients.person(promise.orderedBy())
                                 .get(
                                         promise.late() ? "part.promised-late" : "part.promised",
                                         String.join(" · ", promise.supplierName(), promise.number(), promise.day()),

@@ -4,12 +4,12 @@ import com.jitrace.app.goods.media.ArchiveService;
 import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.NamedChoices;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -25,17 +25,17 @@ public class OrderSheetService {
     private static final int PIECES_PER_ORDERED_MAX = 2;
 
     /** @param notes of a sheet that was stored */
-    public record Upload(ListOutcome outcome, List<Sentence> notes) {}
+    public record Upload(SaveResult outcome, List<Sentence> notes) {}
 
     private final OrderLinkService links;
     private final ArchiveService archiveService;
-    private final ImportingAtOnce importing;
+    private final DirectImportService directImportService;
 
     @Inject
-    OrderSheetService(OrderLinkService links, ArchiveService archiveService, ImportingAtOnce importing) {
+    OrderSheetService(OrderLinkService links, ArchiveService archiveService, DirectImportService directImportService) {
         this.links = links;
         this.archiveService = archiveService;
-        this.importing = importing;
+        this.directImportService = directImportService;
     }
 
     /**
@@ -44,7 +44,7 @@ public class OrderSheetService {
      */
     public Upload upload(OrderLinkService.OpenLink link, byte[] sheet, Optional<InputStream> archive) {
         if (!links.countUpload(link)) {
-            return new Upload(ListOutcome.NotStored.of("", "sheet.link-ended"), List.of());
+            return new Upload(SaveResult.NotStored.of("", "sheet.link-ended"), List.of());
         }
         PartOrder.Key key = link.order().key();
         ImportOptions options = SupplierSheetImporter.options(
@@ -53,14 +53,14 @@ public class OrderSheetService {
                 .map(outcome -> switch (outcome) {
                     case ArchiveService.Stored stored -> take(sheet, options.with(FileArchive.OPTION, stored.id()));
                     case ArchiveService.Refused refused ->
-                        new Upload(new ListOutcome.NotStored(List.of(new FieldFault(0, "", refused.why()))), List.of());
+                        new Upload(new SaveResult.NotStored(List.of(new FieldFault(0, "", refused.why()))), List.of());
                 })
                 .orElseGet(() -> take(sheet, options));
     }
 
     private Upload take(byte[] sheet, ImportOptions options) {
-        ImportingAtOnce.Imported imported = importing.take(
-                new ImportingAtOnce.FileRequest(SupplierSheetImporter.KIND, options, NamedChoices.NONE),
+        DirectImportService.Imported imported = directImportService.take(
+                new DirectImportService.FileRequest(SupplierSheetImporter.KIND, options, NamedChoices.NONE),
                 sheet,
                 Integer.MAX_VALUE);
         return new Upload(imported.outcome(), imported.check().notes());

@@ -2,15 +2,15 @@ package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.decision.Finding;
-import com.jitrace.app.supply.decision.Reason;
-import com.jitrace.app.supply.hold.BlockedParts;
-import com.jitrace.app.supply.part.Customers;
+import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.SpecificationDeviation;
+import com.jitrace.app.supply.hold.BlockedPartFinder;
+import com.jitrace.app.supply.part.SupplierCustomerService;
 import com.jitrace.app.supply.receiving.GateScan;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
 import com.jitrace.app.sync.readmodel.BatchQueries;
@@ -40,10 +40,11 @@ public class SupplierRatingQueries {
     public record Stopped(String customer, String part, long held, long recalled) {}
 
     /** A piece that a gate keeps out or sent back, with the first reason against it. */
-    public record RefusedPiece(String ref, int index, Reason reason, List<Finding> findings) {}
+    public record RefusedPiece(
+            String ref, int index, GateRefusalReason reason, List<SpecificationDeviation> findings) {}
 
-    private record Piece(String ref, int index, List<Finding> findings) {
-        RefusedPiece against(Reason reason) {
+    private record Piece(String ref, int index, List<SpecificationDeviation> findings) {
+        RefusedPiece against(GateRefusalReason reason) {
             return new RefusedPiece(ref, index, reason, findings);
         }
     }
@@ -62,29 +63,29 @@ public class SupplierRatingQueries {
     }
 
     private final UnitOfWork unitOfWork;
-    private final Customers customers;
-    private final Organisations organisations;
+    private final SupplierCustomerService supplierCustomerService;
+    private final OrganisationDirectory organisationDirectory;
     private final ReadModelQueries readModelQueries;
-    private final OrderingParts orders;
+    private final PartOrderService partOrderService;
     private final Session session;
-    private final BlockedParts.Factory blockedPartsFactory;
+    private final BlockedPartFinder.Factory blockedPartsFactory;
     private final WhereaboutsQueries whereaboutsQueries;
 
     @Inject
     SupplierRatingQueries(
             UnitOfWork unitOfWork,
-            Customers customers,
-            Organisations organisations,
+            SupplierCustomerService supplierCustomerService,
+            OrganisationDirectory organisationDirectory,
             ReadModelQueries readModelQueries,
-            OrderingParts orders,
+            PartOrderService partOrderService,
             Session session,
-            BlockedParts.Factory blockedPartsFactory,
+            BlockedPartFinder.Factory blockedPartsFactory,
             WhereaboutsQueries whereaboutsQueries) {
         this.unitOfWork = unitOfWork;
-        this.customers = customers;
-        this.organisations = organisations;
+        this.supplierCustomerService = supplierCustomerService;
+        this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
-        this.orders = orders;
+        this.partOrderService = partOrderService;
         this.session = session;
         this.blockedPartsFactory = blockedPartsFactory;
         this.whereaboutsQueries = whereaboutsQueries;
@@ -94,10 +95,10 @@ public class SupplierRatingQueries {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<SupplyFigures> all() {
         OrganisationId self = unitOfWork.user().organisation();
-        String brand = organisations.ownParty(self).map(Party::id).orElse("");
-        List<PartOrder> placed = orders.placed();
+        String brand = organisationDirectory.ownParty(self).map(Party::id).orElse("");
+        List<PartOrder> placed = partOrderService.placed();
         return unitOfWork.inDatabaseOf(self, () -> {
-            BlockedParts marks = blockedPartsFactory.create(readModelQueries);
+            BlockedPartFinder marks = blockedPartsFactory.create(readModelQueries);
             return supplies(Sql.of("TRUE")).stream()
                     .map(supply -> {
                         Blocked blocked = blocked(marks, supply, brand);
@@ -127,12 +128,12 @@ public class SupplierRatingQueries {
                 .list(
                         session,
                         row -> GateScan.reasons(row.getString("refused_for")).stream()
-                                .filter(Reason::isAgainstPart)
+                                .filter(GateRefusalReason::isAgainstPart)
                                 .findFirst()
                                 .map(new Piece(
                                         row.getString("ref"),
                                         row.getInt("item_index"),
-                                        Finding.read(row.getString("findings")))::against))
+                                        SpecificationDeviation.read(row.getString("findings")))::against))
                 .stream()
                 .flatMap(Optional::stream)
                 .toList());
@@ -156,8 +157,8 @@ public class SupplierRatingQueries {
     }
 
     private List<Stopped> stopped(Sql wanted) {
-        return customers.each(customer -> {
-            BlockedParts marks = blockedPartsFactory.create(readModelQueries);
+        return supplierCustomerService.each(customer -> {
+            BlockedPartFinder marks = blockedPartsFactory.create(readModelQueries);
             return supplies(Sql.of("a.party_id = ? AND ?", customer.party(), wanted)).stream()
                     .map(supply -> {
                         Blocked blocked = blocked(marks, supply, customer.brandParty());
@@ -184,7 +185,7 @@ public class SupplierRatingQueries {
                                         .texts(session)));
     }
 
-    private Blocked blocked(BlockedParts marks, Supply supply, String brand) {
+    private Blocked blocked(BlockedPartFinder marks, Supply supply, String brand) {
         long held = 0;
         Map<String, BitSet> recalled = new TreeMap<>();
         long inStock = 0;
@@ -237,9 +238,9 @@ public class SupplierRatingQueries {
                         "SELECT IF(state = 'IN', '', refused_for) AS against_it, COUNT(*) FROM receiving_part WHERE ref IN (?) AND (state = 'IN' OR refused_for <> '') GROUP BY against_it",
                         supply.refs())
                 .sums(session);
-        Map<Reason, Long> refused = new TreeMap<>();
+        Map<GateRefusalReason, Long> refused = new TreeMap<>();
         judged.forEach((reasons, pieces) -> GateScan.reasons(reasons).stream()
-                .filter(Reason::isAgainstPart)
+                .filter(GateRefusalReason::isAgainstPart)
                 .findFirst()
                 .ifPresent(reason -> refused.merge(reason, pieces, Long::sum)));
         return new SupplyFigures.Quality(

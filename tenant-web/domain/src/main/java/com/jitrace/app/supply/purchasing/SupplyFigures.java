@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.purchasing;
 
-import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.decision.GateRefusalReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public record SupplyFigures(
         }
     }
 
-    public record Refused(Reason reason, long pieces) {}
+    public record Refused(GateRefusalReason reason, long pieces) {}
 
     public long ordered() {
         return orders.stream().mapToLong(PartOrder::missing).sum();

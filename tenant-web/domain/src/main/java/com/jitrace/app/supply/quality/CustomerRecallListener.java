@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.supply.consent.SupplyRequestService;
 import com.jitrace.app.supply.link.SupplyOriginService;
 import com.jitrace.app.supply.recall.RecallCoverage;
@@ -16,9 +16,9 @@ import java.util.Set;
 
 /** Tells each maker whose pages a manufacturer's recall of supplied parts turns red. */
 @ApplicationScoped
-class CustomerRecallListener implements Subscriber {
+class CustomerRecallListener implements DomainEventListener {
     private final Databases databases;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final Projector projector;
     private final CustomerRecallQueries recalls;
     private final SupplyOriginService origins;
@@ -27,13 +27,13 @@ class CustomerRecallListener implements Subscriber {
     @Inject
     CustomerRecallListener(
             Databases databases,
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             Projector projector,
             CustomerRecallQueries recalls,
             SupplyOriginService origins,
             SupplyRequestService requests) {
         this.databases = databases;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.projector = projector;
         this.recalls = recalls;
         this.origins = origins;
@@ -53,7 +53,7 @@ class CustomerRecallListener implements Subscriber {
     @Override
     public Result handle(OrganisationId customer, StoredEvent event) {
         EntryCertified entry = event.as(EntryCertified.class);
-        if (organisations
+        if (organisationDirectory
                 .ownParty(customer)
                 .filter(own -> own.id().equals(entry.author()))
                 .isPresent()) {

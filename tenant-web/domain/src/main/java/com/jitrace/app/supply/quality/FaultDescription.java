@@ -6,7 +6,7 @@ package com.jitrace.app.supply.quality;
  * @param words what is wrong, 1 to 1,000 characters
  * @param remedy what to do, 1 to 500 characters
  */
-public record FaultDescription(String words, String remedy, Severity severity) {
+public record FaultDescription(String words, String remedy, FaultSeverity severity) {
     public static final int WORDS_CHARACTERS_MAX = 1_000;
     public static final int REMEDY_CHARACTERS_MAX = 500;
 

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.quality;
 
-import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
@@ -27,7 +27,7 @@ public class NoticeItems {
     @SuppressWarnings("NullAway.Init")
     protected NoticeItems() {}
 
-    NoticeItems(String notice, int place, String telling, Origin.Stretch items) {
+    NoticeItems(String notice, int place, String telling, TraceOrigin.Stretch items) {
         this.id = new Id(notice, place);
         this.tellingId = telling;
         this.ref = items.ref();
@@ -40,7 +40,7 @@ public class NoticeItems {
         return tellingId;
     }
 
-    Origin.Stretch stretch() {
-        return new Origin.Stretch(ref, new Run.Span(firstIndex, lastIndex));
+    TraceOrigin.Stretch stretch() {
+        return new TraceOrigin.Stretch(ref, new Run.Span(firstIndex, lastIndex));
     }
 }

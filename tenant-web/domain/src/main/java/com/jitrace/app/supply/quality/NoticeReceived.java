@@ -12,7 +12,7 @@ public record NoticeReceived(
         String notice,
         String supplierName,
         String about,
-        @Nullable Severity severity) implements DomainEvent {
+        @Nullable FaultSeverity severity) implements DomainEvent {
     public static final String TYPE = "quality.notice-received";
 
     @Override

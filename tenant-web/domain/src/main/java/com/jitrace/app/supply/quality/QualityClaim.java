@@ -3,7 +3,7 @@ package com.jitrace.app.supply.quality;
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochDayConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
-import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.supply.trace.TraceOrigin;
 import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.hibernate.annotations.DynamicUpdate;
 import org.jspecify.annotations.Nullable;
 
-/** A manufacturer's quality notice as sent to one supplier, and the answer. Both sides see it as a {@link Claim}. */
+/** A manufacturer's quality notice as sent to one supplier, and the answer. Both sides see it as a {@link QualityClaimView}. */
 @Entity
 @Table(name = "quality_claim")
 @DynamicUpdate
@@ -31,7 +31,7 @@ public class QualityClaim {
     private String items;
 
     @Enumerated(EnumType.STRING)
-    private Claim.State state;
+    private QualityClaimView.State state;
 
     @Convert(converter = EpochDayConverter.class)
     private LocalDate dueDay;
@@ -58,15 +58,15 @@ public class QualityClaim {
             String id,
             String noticeId,
             String partyId,
-            List<Origin.Stretch> share,
+            List<TraceOrigin.Stretch> share,
             LocalDate dueDay,
             String sentBy,
             Instant now) {
         this.id = id;
         this.noticeId = noticeId;
         this.partyId = partyId;
-        this.items = share.stream().map(Origin.Stretch::name).collect(Collectors.joining(", "));
-        this.state = Claim.State.SENT;
+        this.items = share.stream().map(TraceOrigin.Stretch::name).collect(Collectors.joining(", "));
+        this.state = QualityClaimView.State.SENT;
         this.dueDay = dueDay;
         this.sentBy = sentBy;
         this.sentAt = now;
@@ -74,7 +74,7 @@ public class QualityClaim {
     }
 
     void answer(boolean accepted, String words, String byName, Instant now) {
-        state = accepted ? Claim.State.ACCEPTED : Claim.State.DECLINED;
+        state = accepted ? QualityClaimView.State.ACCEPTED : QualityClaimView.State.DECLINED;
         answer = words;
         answeredByName = byName;
         changedAt = now;

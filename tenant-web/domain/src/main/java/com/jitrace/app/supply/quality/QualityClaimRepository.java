@@ -2,8 +2,8 @@ package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.part.Customers;
-import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.supply.part.SupplierCustomerService;
+import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.PartOriginQueries;
 import jakarta.enterprise.context.Dependent;
@@ -32,11 +32,11 @@ class QualityClaimRepository {
         this.session = session;
     }
 
-    private List<Claim> list(Sql partnerName, Sql wanted) {
+    private List<QualityClaimView> list(Sql partnerName, Sql wanted) {
         return Sql.of(ROWS, partnerName, BatchQueries.productOf(Sql.of("LEFT(c.items, 5)")), wanted, ROWS_MAX)
                 .list(session, row -> {
-                    Claim.State last = Claim.State.valueOf(row.getString("state"));
-                    return new Claim(
+                    QualityClaimView.State last = QualityClaimView.State.valueOf(row.getString("state"));
+                    return new QualityClaimView(
                             row.getString("id"),
                             row.getString("partner"),
                             row.getString("part"),
@@ -44,10 +44,10 @@ class QualityClaimRepository {
                             new FaultDescription(
                                     row.getString("words"),
                                     row.getString("remedy"),
-                                    Severity.valueOf(row.getString("severity"))),
+                                    FaultSeverity.valueOf(row.getString("severity"))),
                             LocalDate.ofEpochDay(row.getInt("due_day")),
-                            row.getBoolean("settled") ? Claim.State.SETTLED : last,
-                            new Claim.Reply(
+                            row.getBoolean("settled") ? QualityClaimView.State.SETTLED : last,
+                            new QualityClaimView.Reply(
                                     last,
                                     row.getString("answer"),
                                     row.getString("answered_by_name"),
@@ -55,12 +55,12 @@ class QualityClaimRepository {
                 });
     }
 
-    List<Claim> ofSupplier(Customers.Customer customer) {
+    List<QualityClaimView> ofSupplier(SupplierCustomerService.Customer customer) {
         return list(Sql.of("?", customer.name()), Sql.of("c.party_id = ?", customer.party()));
     }
 
     /** One statement, so that it cannot overwrite an answer that arrives meanwhile. */
-    void markRead(Customers.Customer customer, String id, long now) {
+    void markRead(SupplierCustomerService.Customer customer, String id, long now) {
         Sql.of(
                         "UPDATE quality_claim c SET state = 'READ', changed_at = ? WHERE ? AND state = 'SENT'",
                         now,
@@ -68,12 +68,12 @@ class QualityClaimRepository {
                 .execute(session);
     }
 
-    List<Claim> find(Customers.Customer customer, String id) {
+    List<QualityClaimView> find(SupplierCustomerService.Customer customer, String id) {
         return list(Sql.of("?", customer.name()), own(customer, id));
     }
 
     /** Locks the claim and its notice; empty once it is answered or the notice is closed. */
-    Optional<QualityClaim> lockAnswerable(Customers.Customer customer, String id) {
+    Optional<QualityClaim> lockAnswerable(SupplierCustomerService.Customer customer, String id) {
         return Sql.of(
                         "SELECT c.id FROM quality_claim c JOIN quality_notice n ON n.id = c.notice_id"
                                 + " WHERE ? AND c.state IN ('SENT', 'READ') AND n.state <> 'CLOSED' FOR UPDATE",
@@ -82,12 +82,12 @@ class QualityClaimRepository {
                 .flatMap(found -> RowLocks.lock(session, QualityClaim.class, found));
     }
 
-    List<String> unclaimedMakers(List<Origin.Stretch> items, String noticeId) {
+    List<String> unclaimedMakers(List<TraceOrigin.Stretch> items, String noticeId) {
         return Sql.of(
                         "SELECT DISTINCT author FROM (?) making WHERE ref IN (?) AND act = 'commission' AND author IN (SELECT party_id FROM partner)"
                                 + " AND author NOT IN (SELECT party_id FROM quality_claim WHERE notice_id = ?)",
                         PartOriginQueries.makingSteps(),
-                        items.stream().map(Origin.Stretch::ref).toList(),
+                        items.stream().map(TraceOrigin.Stretch::ref).toList(),
                         noticeId)
                 .texts(session);
     }
@@ -96,22 +96,23 @@ class QualityClaimRepository {
         session.persist(claim);
     }
 
-    List<Claim> ofNotice(String notice) {
+    List<QualityClaimView> ofNotice(String notice) {
         return list(Sql.of("s.name"), Sql.of("c.notice_id = ?", Sql.ascii(notice)));
     }
 
-    List<Map.Entry<String, SendingClaims.Standing>> standings() {
+    List<Map.Entry<String, QualityClaimService.Standing>> standings() {
         return Sql.of(
                         "SELECT c.notice_id, s.name, c.state FROM quality_claim c JOIN partner s ON s.party_id = c.party_id ORDER BY s.name")
                 .list(
                         session,
                         row -> Map.entry(
                                 row.getString("notice_id"),
-                                new SendingClaims.Standing(
-                                        row.getString("name"), Claim.State.valueOf(row.getString("state")))));
+                                new QualityClaimService.Standing(
+                                        row.getString("name"),
+                                        QualityClaimView.State.valueOf(row.getString("state")))));
     }
 
-    private static Sql own(Customers.Customer customer, String id) {
+    private static Sql own(SupplierCustomerService.Customer customer, String id) {
         return Sql.of("c.id = ? AND c.party_id = ?", Sql.ascii(id), customer.party());
     }
 }

@@ -32,7 +32,7 @@ public class QualityNotice {
     private String remedy;
 
     @Enumerated(EnumType.STRING)
-    private Severity severity;
+    private FaultSeverity severity;
 
     @Enumerated(EnumType.STRING)
     private State state;
@@ -60,7 +60,7 @@ public class QualityNotice {
         this.remedy = finding.remedy();
         this.severity = finding.severity();
         this.state = State.OPEN;
-        this.warnsCustomers = severity == Severity.CRITICAL;
+        this.warnsCustomers = severity == FaultSeverity.CRITICAL;
         this.writtenByName = byName;
         this.writtenAt = now;
         this.enteredAt = now;
@@ -177,7 +177,7 @@ public class QualityNotice {
 
     /** Only its maker can take a critical warning back. */
     public boolean canBeCleared() {
-        return warnsCustomers && (source.isEmpty() || severity != Severity.CRITICAL);
+        return warnsCustomers && (source.isEmpty() || severity != FaultSeverity.CRITICAL);
     }
 
     /** @param text "" for the all-clear */

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -20,7 +20,7 @@ import org.hibernate.Session;
 @Dependent
 class QualityNoticeRepository {
     /** The notice for one manufacturer. */
-    record Message(NoticeDelivery delivery, QualityNotice notice, List<Origin.Stretch> items) {}
+    record Message(NoticeDelivery delivery, QualityNotice notice, List<TraceOrigin.Stretch> items) {}
 
     static final int ROWS_MAX = 500;
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
@@ -59,8 +59,8 @@ class QualityNoticeRepository {
                 .list();
     }
 
-    Goods goods(QualityNotice notice) {
-        return new Goods(
+    NoticeGoods goods(QualityNotice notice) {
+        return new NoticeGoods(
                 notice.lot(), items(notice).stream().map(NoticeItems::stretch).toList());
     }
 
@@ -69,7 +69,7 @@ class QualityNoticeRepository {
      *
      * @param telling id of the delivery, or "" when this organisation handles the notice
      */
-    void keep(QualityNotice notice, String telling, List<Origin.Stretch> stretches, int place) {
+    void keep(QualityNotice notice, String telling, List<TraceOrigin.Stretch> stretches, int place) {
         for (int i = 0; i < stretches.size(); i++) {
             session.persist(new NoticeItems(notice.id(), place + i, telling, stretches.get(i)));
         }

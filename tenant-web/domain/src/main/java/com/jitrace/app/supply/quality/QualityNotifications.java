@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import java.util.Map;
@@ -17,32 +17,32 @@ class QualityNotifications {
             Map.of(NoticeChanged.Change.ENDED, "quality.ended", NoticeChanged.Change.REWORDED, "quality.reworded");
 
     @Produces
-    Subscriber notifier(Notifying notifying) {
-        return new Notifier("quality-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("quality-notifications", notificationCreator)
                 .on(
                         NoticeReceived.TYPE,
                         NoticeReceived.class,
-                        received -> Addressees.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
+                        received -> NotificationRecipients.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
                                 .get(
                                         "quality.told",
                                         received.supplierName() + " · " + received.about(),
                                         page(received.notice()))
-                                .criticalIf(received.severity() == Severity.CRITICAL))
+                                .criticalIf(received.severity() == FaultSeverity.CRITICAL))
                 .on(
                         NoticeChanged.TYPE,
                         NoticeChanged.class,
                         (brand, changed) -> Optional.ofNullable(TOLD_CHANGES.get(changed.change()))
-                                .map(kind -> Addressees.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
+                                .map(kind -> NotificationRecipients.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
                                         .get(kind, changed.about(), page(changed.notice()))))
                 .on(
                         ClaimSent.TYPE,
                         ClaimSent.class,
-                        sent -> new Addressees.AtSupplier(sent.supplier())
+                        sent -> new NotificationRecipients.AtSupplier(sent.supplier())
                                 .get("quality.claimed", sent.due(), "/console/claim.xhtml?id=" + sent.claim()))
                 .on(
                         ClaimAnswered.TYPE,
                         ClaimAnswered.class,
-                        answer -> Addressees.person(answer.sentBy())
+                        answer -> NotificationRecipients.person(answer.sentBy())
                                 .get("quality.answered", answer.supplierName(), page(answer.notice())));
     }
 

@@ -21,7 +21,7 @@ class QualityQueries {
     }
 
     /** The visible part of a batch that another brand issued. */
-    Optional<Goods> batch(String text) {
+    Optional<NoticeGoods> batch(String text) {
         if (!BATCH.matcher(text).matches()) {
             return Optional.empty();
         }

@@ -14,7 +14,7 @@ public record RecallProgress(
         long id,
         String subject,
         Optional<RecallNotice> notice,
-        Effect effect,
+        RecallImpact effect,
         Map<String, Reply> answers,
         long liftedItems) {
     /** What a holder did with the items. */

@@ -105,7 +105,8 @@ public class RecallQueries {
         return new RecallCoverage(
                 flags.getFirst().blockTime(),
                 flags.getFirst().doc(),
-                new AffectedItems(this, unitRepository, readModelQueries).indices(RecallSubjects.scope(flags)));
+                new RecallAffectedItemFinder(this, unitRepository, readModelQueries)
+                        .indices(RecalledGoodsNames.scope(flags)));
     }
 
     private Stream<String> ids(Scope scope) {

@@ -1,14 +1,14 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.projection.EntryCertified;
 import com.jitrace.app.sync.projection.Projector;
@@ -23,26 +23,30 @@ import java.util.Set;
 @ApplicationScoped
 class RecalledSaleNotifications {
     private final Databases databases;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final Projector projector;
     private final RecalledSaleQueries queries;
 
     @Inject
     RecalledSaleNotifications(
-            Databases databases, Organisations organisations, Projector projector, RecalledSaleQueries queries) {
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            Projector projector,
+            RecalledSaleQueries queries) {
         this.databases = databases;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.projector = projector;
         this.queries = queries;
     }
 
     @Produces
-    Subscriber notifier(Notifying notifying) {
-        return new Notifier("recalled-sales", notifying).on("entry.recall", EntryCertified.class, this::message);
+    DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("recalled-sales", notificationCreator)
+                .on("entry.recall", EntryCertified.class, this::message);
     }
 
     private Optional<Notifier.Message> message(OrganisationId brand, EntryCertified entry) {
-        if (organisations
+        if (organisationDirectory
                 .ownParty(brand)
                 .filter(own -> own.id().equals(entry.author()))
                 .isEmpty()) {
@@ -51,14 +55,17 @@ class RecalledSaleNotifications {
         // a read model that is being rebuilt would not have the recall
         projector.follow(brand);
         List<OrganisationId> sellers = databases.readOnly(brand, () -> queries.sellers(entry.blockTime())).stream()
-                .flatMap(party -> organisations.partyById(party).stream())
+                .flatMap(party -> organisationDirectory.partyById(party).stream())
                 .map(Party::organisation)
                 .filter(seller -> !seller.equals(brand))
                 .toList();
-        return new Addressees.InOrganisations(sellers, Set.of(Role.DISTRIBUTOR))
+        return new NotificationRecipients.InOrganisations(sellers, Set.of(Role.DISTRIBUTOR))
                 .get(
                         "recall.sold",
-                        organisations.find(brand).map(Organisation::name).orElse(""),
+                        organisationDirectory
+                                .find(brand)
+                                .map(Organisation::name)
+                                .orElse(""),
                         "/console/questions.xhtml")
                 .onlyIf(!sellers.isEmpty());
     }

@@ -2,8 +2,8 @@ package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import com.jitrace.app.sync.document.Opening;
-import com.jitrace.app.sync.document.OpeningRepository;
+import com.jitrace.app.sync.document.CommitmentOpening;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -33,7 +33,7 @@ class RecalledSaleQueries {
     private final ReadModelQueries readModelQueries;
     private final ProductRepository productRepository;
     private final RecallQueries recallQueries;
-    private final OpeningRepository openingRepository;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
     private final SaleQueries saleQueries;
     private final UnitRepository unitRepository;
 
@@ -42,13 +42,13 @@ class RecalledSaleQueries {
             ReadModelQueries readModelQueries,
             ProductRepository productRepository,
             RecallQueries recallQueries,
-            OpeningRepository openingRepository,
+            CommitmentOpeningRepository commitmentOpeningRepository,
             SaleQueries saleQueries,
             UnitRepository unitRepository) {
         this.readModelQueries = readModelQueries;
         this.productRepository = productRepository;
         this.recallQueries = recallQueries;
-        this.openingRepository = openingRepository;
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
         this.saleQueries = saleQueries;
         this.unitRepository = unitRepository;
     }
@@ -58,9 +58,9 @@ class RecalledSaleQueries {
         List<OwnRecall> recalls = inForce()
                 .filter(recall -> recall.original().getFirst().blockTime() == blockTime)
                 .toList();
-        Set<String> sellers = new AffectedItems(recallQueries, unitRepository, readModelQueries)
+        Set<String> sellers = new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries)
                         .states(recalls.stream()
-                                .map(recall -> RecallSubjects.scope(recall.inForce()))
+                                .map(recall -> RecalledGoodsNames.scope(recall.inForce()))
                                 .toList())
                         .stream()
                         .filter(state -> state.status().equals(ItemState.SOLD))
@@ -80,8 +80,8 @@ class RecalledSaleQueries {
     private List<Found> find(List<OwnRecall> recalls, String party, int rowsMax) {
         List<Found> found = new ArrayList<>();
         for (OwnRecall recall : recalls) {
-            new TreeMap<>(new AffectedItems(recallQueries, unitRepository, readModelQueries)
-                            .indices(RecallSubjects.scope(recall.inForce())))
+            new TreeMap<>(new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries)
+                            .indices(RecalledGoodsNames.scope(recall.inForce())))
                     .forEach((ref, recalled) -> find(recall.id(), ref, recalled, party, found, rowsMax));
         }
         return found;
@@ -127,19 +127,19 @@ class RecalledSaleQueries {
     }
 
     private List<RecalledSale> describe(List<Found> found) {
-        Map<String, Opening> openings =
-                openingRepository
+        Map<String, CommitmentOpening> openings =
+                commitmentOpeningRepository
                         .findAll(found.stream()
                                 .map(one -> one.sale().opening())
                                 .distinct()
                                 .toList())
                         .stream()
-                        .collect(Collectors.toMap(Opening::commitment, opening -> opening));
+                        .collect(Collectors.toMap(CommitmentOpening::commitment, opening -> opening));
         Map<String, String> products = new HashMap<>();
         return found.stream()
                 .map(one -> {
                     SaleQueries.Sale sale = one.sale();
-                    Optional<Opening> place = Optional.ofNullable(openings.get(sale.opening()));
+                    Optional<CommitmentOpening> place = Optional.ofNullable(openings.get(sale.opening()));
                     return new RecalledSale(
                             one.recall(),
                             products.computeIfAbsent(one.ref(), this::product),

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.recall;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -20,15 +20,18 @@ public class RecalledSaleService {
 
     private final UnitOfWork unitOfWork;
     private final Databases databases;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final RecalledSaleQueries queries;
 
     @Inject
     RecalledSaleService(
-            UnitOfWork unitOfWork, Databases databases, Organisations organisations, RecalledSaleQueries queries) {
+            UnitOfWork unitOfWork,
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            RecalledSaleQueries queries) {
         this.unitOfWork = unitOfWork;
         this.databases = databases;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.queries = queries;
     }
 
@@ -44,7 +47,7 @@ public class RecalledSaleService {
     }
 
     private List<RecalledSale> sales(Predicate<Party> wanted) {
-        return organisations.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
+        return organisationDirectory.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
                 .filter(wanted)
                 .flatMap(party ->
                         databases.readOnly(party.tenant(), () -> queries.recordedBy(party.id(), SALES_MAX)).stream())

@@ -7,9 +7,9 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.gate.ReceivingGate;
-import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.sync.readmodel.PartOriginQueries;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -96,7 +96,8 @@ public class DecidedScanQueries {
                         .stream()
                         .map(id -> session.find(GateScan.class, id))
                         // a unit's label that is scanned again says nothing about the part
-                        .filter(scan -> scan.unit().isEmpty() || !scan.reasons().contains(Reason.ALREADY_RECEIVED))
+                        .filter(scan ->
+                                scan.unit().isEmpty() || !scan.reasons().contains(GateRefusalReason.ALREADY_RECEIVED))
                         .toList());
     }
 
@@ -107,7 +108,7 @@ public class DecidedScanQueries {
     }
 
     private View view(GateScan scan) {
-        OutboxRow row = scan.outboxId() == 0 ? null : session.find(OutboxRow.class, scan.outboxId());
+        OutboxMessage row = scan.outboxId() == 0 ? null : session.find(OutboxMessage.class, scan.outboxId());
         return new View(
                 scan,
                 scan.productId().isEmpty()

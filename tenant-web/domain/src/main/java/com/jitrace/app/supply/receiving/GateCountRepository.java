@@ -19,7 +19,7 @@ class GateCountRepository {
         this.session = session;
     }
 
-    void add(Map<GateCount.Id, List<KnownPart>> parts) {
+    void add(Map<GateCount.Id, List<GatePartFacts>> parts) {
         Sql.insert(
                 session,
                 "INSERT INTO receiving_gate_count (gate_id, product_id, lot, judged)",

@@ -2,13 +2,13 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.decision.Decision;
-import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.PartItem;
 import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.sync.readmodel.Run;
@@ -72,10 +72,10 @@ class GateMemoryRepository {
      *
      * @param height of the read model from which the facts come
      */
-    List<KnownPart> complete(List<KnownPart> parts, long height) {
+    List<GatePartFacts> complete(List<GatePartFacts> parts, long height) {
         Map<String, Map<Integer, Row>> rows = new HashMap<>();
         parts.stream()
-                .map(KnownPart::item)
+                .map(GatePartFacts::item)
                 .collect(Collectors.groupingBy(PartItem::ref, Collectors.summarizingInt(PartItem::index)))
                 .forEach((ref, indexes) -> rows.put(ref, read(ref, indexes, height)));
         return parts.stream()
@@ -99,17 +99,17 @@ class GateMemoryRepository {
                                                 PartState.valueOf(row.getString("state")),
                                                 GateScan.reasons(row.getString("reasons")),
                                                 PartStanding.Sample.valueOf(row.getString("sample")),
-                                                Finding.read(row.getString("findings")),
+                                                SpecificationDeviation.read(row.getString("findings")),
                                                 row.getString("scan_id")),
                                         row.getBoolean("moving"))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    private static KnownPart complete(KnownPart part, Row row) {
+    private static GatePartFacts complete(GatePartFacts part, Row row) {
         boolean moving = row.moving() && part.facts().where() != ScanFacts.Whereabouts.ENDED;
         ScanFacts.Known facts = moving ? part.facts().at(destination(row.standing())) : part.facts();
-        return new KnownPart(
+        return new GatePartFacts(
                 part.item(),
                 part.lot(),
                 part.sender().isEmpty() ? row.sender() : part.sender(),
@@ -124,22 +124,22 @@ class GateMemoryRepository {
         if (standing.state() == PartState.RETURNED) {
             return ScanFacts.Whereabouts.ELSEWHERE;
         }
-        return standing.state() == PartState.IN || standing.reasons().contains(Reason.PUT_ASIDE)
+        return standing.state() == PartState.IN || standing.reasons().contains(GateRefusalReason.PUT_ASIDE)
                 ? ScanFacts.Whereabouts.HERE
                 : ScanFacts.Whereabouts.ARRIVING;
     }
 
     /** Stores where a decision left these parts, and books those that came in on open orders. */
-    void keep(GateScan scan, List<KnownPart> parts) {
+    void keep(GateScan scan, List<GatePartFacts> parts) {
         boolean moved = scan.judged().moves();
         write(parts, Sql.of("?, ?, ?, ?", scan.gateId(), scan.id(), moved ? scan.outboxId() : 0, scan.decidedAt()));
-        if (scan.decision() == Decision.ACCEPT) {
+        if (scan.decision() == GateVerdictKind.ACCEPT) {
             orderBookingRepository.book(Sql.of("scan_id = ?", scan.id()));
         }
     }
 
     /** Notes that this very part must be measured, so that it cannot slip in after another one was. */
-    void awaitMeasurement(ReceivingGate gate, KnownPart part, long now) {
+    void awaitMeasurement(ReceivingGate gate, GatePartFacts part, long now) {
         write(
                 List.of(part.with(part.standing().with(PartStanding.Sample.DUE)).becomes(PartState.MEASURE, List.of())),
                 Sql.of("?, ?, 0, ?", gate.id(), part.standing().scan(), now));
@@ -162,7 +162,7 @@ class GateMemoryRepository {
                 .execute(session);
     }
 
-    private void write(List<KnownPart> parts, Sql decision) {
+    private void write(List<GatePartFacts> parts, Sql decision) {
         for (int at = 0; at < parts.size(); at += ROWS_AT_ONCE) {
             Object[] rows = parts.subList(at, Math.min(parts.size(), at + ROWS_AT_ONCE)).stream()
                     .map(part -> Sql.of("(?, ?)", columns(part), decision))
@@ -171,7 +171,7 @@ class GateMemoryRepository {
         }
     }
 
-    private static List<Object> columns(KnownPart part) {
+    private static List<Object> columns(GatePartFacts part) {
         PartStanding standing = part.standing();
         return List.of(
                 part.item().ref(),
@@ -180,18 +180,18 @@ class GateMemoryRepository {
                 part.sender(),
                 part.unit(),
                 standing.state().name(),
-                Reason.written(standing.reasons()),
-                Reason.written(standing.reasons().stream()
-                        .filter(Reason::isAgainstPart)
+                GateRefusalReason.written(standing.reasons()),
+                GateRefusalReason.written(standing.reasons().stream()
+                        .filter(GateRefusalReason::isAgainstPart)
                         .toList()),
                 standing.sample().name(),
-                Finding.written(standing.findings()));
+                SpecificationDeviation.written(standing.findings()));
     }
 
     /** The gate at which the parts lie. */
-    ReceivingGate gate(List<KnownPart> parts) {
+    ReceivingGate gate(List<GatePartFacts> parts) {
         PartItem item = parts.stream()
-                .filter(ClearingGates::lies)
+                .filter(GateClearingService::lies)
                 .findFirst()
                 .orElseThrow()
                 .item();
@@ -202,12 +202,12 @@ class GateMemoryRepository {
                         .getFirst());
     }
 
-    List<ReadingGateAnswers.GateAnswer> answersFor(
-            Party party, long now, int daysMax, String customer, Set<Reason> forTheClerk) {
+    List<GateFeedbackService.GateAnswer> answersFor(
+            Party party, long now, int daysMax, String customer, Set<GateRefusalReason> forTheClerk) {
         Sql query = Sql.of(DECISIONS, party.id(), now - Duration.ofDays(daysMax).toMillis());
         return query.list(
                 session,
-                row -> new ReadingGateAnswers.GateAnswer(
+                row -> new GateFeedbackService.GateAnswer(
                         customer,
                         row.getString("name"),
                         row.getString("ref"),
@@ -216,7 +216,7 @@ class GateMemoryRepository {
                         GateScan.reasons(row.getString("reasons")).stream()
                                 .filter(reason -> !forTheClerk.contains(reason))
                                 .toList(),
-                        Finding.read(row.getString("findings")),
+                        SpecificationDeviation.read(row.getString("findings")),
                         row.getInt("parts"),
                         new Run.Span(row.getInt("first"), row.getInt("last")),
                         row.getLong("at"),

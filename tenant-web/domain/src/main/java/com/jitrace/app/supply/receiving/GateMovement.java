@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A receipt or a return shipment that a gate may record. It is read before the gates are locked, because rules run outside transactions. */
-record GateMovement(Act act, String region, Goods goods, List<KnownPart> parts) {
+record GateMovement(Act act, String region, Goods goods, List<GatePartFacts> parts) {
 
     /** @param brand the organisation's own party */
     Movement by(Party brand) {

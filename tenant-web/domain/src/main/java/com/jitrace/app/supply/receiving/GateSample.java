@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.supply.gate.ReceivingGate;
-import com.jitrace.app.supply.gate.Sampling;
+import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.SpecificationVersion;
 import com.jitrace.app.supply.specification.Specification;
@@ -21,13 +21,14 @@ record GateSample(PartRepository partRepository, GateCountRepository gateCountRe
     }
 
     boolean isMeasured(String product) {
-        return gate.sampling().plan() != Sampling.Plan.NONE && demanded(product).isPresent();
+        return gate.sampling().plan() != SamplingPlan.Plan.NONE
+                && demanded(product).isPresent();
     }
 
     /** How many of these parts must still be measured before all of them come in. */
-    long missing(List<KnownPart> parts) {
+    long missing(List<GatePartFacts> parts) {
         long missing = 0;
-        for (Map.Entry<GateCount.Id, List<KnownPart>> some : byCount(parts).entrySet()) {
+        for (Map.Entry<GateCount.Id, List<GatePartFacts>> some : byCount(parts).entrySet()) {
             if (isMeasured(some.getKey().productId())) {
                 GateCount count = gateCountRepository.find(some.getKey()).orElse(null);
                 long passed = some.getValue().stream()
@@ -45,11 +46,11 @@ record GateSample(PartRepository partRepository, GateCountRepository gateCountRe
         return missing;
     }
 
-    void count(List<KnownPart> parts) {
+    void count(List<GatePartFacts> parts) {
         gateCountRepository.add(byCount(parts));
     }
 
-    private Map<GateCount.Id, List<KnownPart>> byCount(List<KnownPart> parts) {
+    private Map<GateCount.Id, List<GatePartFacts>> byCount(List<GatePartFacts> parts) {
         return parts.stream()
                 .collect(Collectors.groupingBy(part -> new GateCount.Id(
                         gate.id(), part.item().product(), gate.sampling().byLot() ? part.lot() : "")));

@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.supply.decision.Decision;
-import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.GateArrival;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.PartItem;
 import com.jitrace.app.supply.decision.PartUnit;
-import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.persistence.Entity;
@@ -49,7 +49,7 @@ public class GateScan {
     private String troubles;
 
     @Enumerated(EnumType.STRING)
-    private Decision decision;
+    private GateVerdictKind decision;
 
     private String reasons;
     private String words;
@@ -137,29 +137,31 @@ public class GateScan {
         return Optional.ofNullable(unitId).map(known -> new PartUnit(known, unitParts, PartUnit.read(troubles)));
     }
 
-    public Decision decision() {
+    public GateVerdictKind decision() {
         return decision;
     }
 
-    public List<Reason> reasons() {
+    public List<GateRefusalReason> reasons() {
         return reasons(reasons);
     }
 
     /** Reads names that are divided by spaces. */
-    public static List<Reason> reasons(String reasons) {
+    public static List<GateRefusalReason> reasons(String reasons) {
         return reasons.isEmpty()
                 ? List.of()
-                : Arrays.stream(reasons.split(" ")).map(Reason::valueOf).toList();
+                : Arrays.stream(reasons.split(" "))
+                        .map(GateRefusalReason::valueOf)
+                        .toList();
     }
 
     /** Whether a part was measured out of its unit and no problem was found; it comes in with the unit. */
     public boolean isGoodSample() {
-        return ref != null && !measured.isEmpty() && reasons().equals(List.of(Reason.IN_UNIT));
+        return ref != null && !measured.isEmpty() && reasons().equals(List.of(GateRefusalReason.IN_UNIT));
     }
 
     /** Whether it is about a unit that only waits for its sample; pages do not call that put aside. */
     public boolean awaitsSample() {
-        return reasons().equals(List.of(Reason.SAMPLE_IN_UNIT));
+        return reasons().equals(List.of(GateRefusalReason.SAMPLE_IN_UNIT));
     }
 
     /** Whether the part was put aside only because its record had not come. */
@@ -256,7 +258,7 @@ public class GateScan {
         if (measured.isEmpty()) {
             return List.of();
         }
-        return Finding.objects(measured())
+        return SpecificationDeviation.objects(measured())
                 .map(one -> shown(one.text("name"), one.text("value"), one.text("unit")))
                 .toList();
     }

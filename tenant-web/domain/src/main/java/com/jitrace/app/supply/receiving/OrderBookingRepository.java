@@ -60,7 +60,7 @@ public class OrderBookingRepository {
     }
 
     /** Opens the orders of parts again that leave the stock. */
-    void reopen(List<KnownPart> parts) {
+    void reopen(List<GatePartFacts> parts) {
         Sql.of(
                         "UPDATE part_order SET filled = 0 WHERE product_id IN (?)",
                         parts.stream()

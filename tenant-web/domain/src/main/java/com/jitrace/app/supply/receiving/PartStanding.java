@@ -1,8 +1,8 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.supply.decision.Finding;
+import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.decision.SpecificationDeviation;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,7 +11,12 @@ import java.util.stream.Stream;
  *
  * @param scan id of the newest decision, or ""
  */
-record PartStanding(PartState state, List<Reason> reasons, Sample sample, List<Finding> findings, String scan) {
+record PartStanding(
+        PartState state,
+        List<GateRefusalReason> reasons,
+        Sample sample,
+        List<SpecificationDeviation> findings,
+        String scan) {
     static final PartStanding UNSEEN = new PartStanding(PartState.UNSEEN, List.of(), Sample.NONE, List.of(), "");
 
     enum Sample {
@@ -24,7 +29,7 @@ record PartStanding(PartState state, List<Reason> reasons, Sample sample, List<F
         return new PartStanding(state, reasons, next, findings, scan);
     }
 
-    PartStanding and(List<Finding> more) {
+    PartStanding and(List<SpecificationDeviation> more) {
         return more.isEmpty()
                 ? this
                 : new PartStanding(
@@ -38,10 +43,10 @@ record PartStanding(PartState state, List<Reason> reasons, Sample sample, List<F
     }
 
     /** The reasons that no further scan or measurement takes away. */
-    List<Reason> lasting() {
+    List<GateRefusalReason> lasting() {
         return Stream.concat(
-                        reasons.stream().filter(Reason::isLasting),
-                        findings.stream().map(Finding::reason))
+                        reasons.stream().filter(GateRefusalReason::isLasting),
+                        findings.stream().map(SpecificationDeviation::reason))
                 .toList();
     }
 }

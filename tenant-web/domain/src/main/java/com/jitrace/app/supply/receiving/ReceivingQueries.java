@@ -32,7 +32,7 @@ class ReceivingQueries {
     }
 
     /** Empty when there is no such gate or nothing to move. */
-    Optional<GateMovement> movementAt(String gate, Act act, Goods goods, List<KnownPart> parts) {
+    Optional<GateMovement> movementAt(String gate, Act act, Goods goods, List<GatePartFacts> parts) {
         return parts.isEmpty()
                 ? Optional.empty()
                 : Optional.ofNullable(session.find(ReceivingGate.class, Sql.ascii(gate)))

@@ -1,14 +1,14 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.PartState;
 import com.jitrace.app.supply.decision.PartUnit;
-import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanFacts;
 import com.jitrace.app.supply.decision.ScanRequest;
+import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.decision.UnitDecision;
-import com.jitrace.app.supply.gate.Expectation;
+import com.jitrace.app.supply.gate.GatePartNumbers;
 import com.jitrace.app.supply.specification.Specification;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,27 +19,28 @@ import java.util.Optional;
  *
  * @param refused whether a rule for movements refuses the receipt
  */
-record ScanRules(GateSample sample, Expectation expected, ScanRequest scan, boolean refused) {
+record ScanRules(GateSample sample, GatePartNumbers expected, ScanRequest scan, boolean refused) {
     /**
      * The result.
      *
      * @param parts those whose standing changes
      * @param toMeasure how many parts of a unit must still be measured
      */
-    record Ruling(GateDecision decision, List<KnownPart> parts, List<Finding> findings, long toMeasure) {
+    record Ruling(
+            GateDecision decision, List<GatePartFacts> parts, List<SpecificationDeviation> findings, long toMeasure) {
         static Ruling only(GateDecision decision) {
             return new Ruling(decision, List.of(), List.of(), 0);
         }
     }
 
     /** The specification, if the part must be measured before anything is decided. */
-    Optional<Specification> question(KnownPart part) {
+    Optional<Specification> question(GatePartFacts part) {
         return scan.offline() == ScanRequest.Offline.NOTHING && isUnmeasuredSample(part)
                 ? sample.demanded(part.item().product())
                 : Optional.empty();
     }
 
-    private boolean isUnmeasuredSample(KnownPart part) {
+    private boolean isUnmeasuredSample(GatePartFacts part) {
         PartStanding standing = part.standing();
         if (scan.measured().isPresent()
                 || standing.sample() == PartStanding.Sample.PASSED
@@ -47,16 +48,16 @@ record ScanRules(GateSample sample, Expectation expected, ScanRequest scan, bool
             return false;
         }
         if (!part.unit().isEmpty()) {
-            return standing.reasons().contains(Reason.SAMPLE_IN_UNIT);
+            return standing.reasons().contains(GateRefusalReason.SAMPLE_IN_UNIT);
         }
         return standing.sample() == PartStanding.Sample.DUE || sample.missing(List.of(part)) > 0;
     }
 
-    Ruling of(KnownPart before) {
+    Ruling of(GatePartFacts before) {
         if (scan.offline() == ScanRequest.Offline.LET_IN && before.unit().isEmpty() && isUnmeasuredSample(before)) {
             return sampleLetInOffline(before);
         }
-        List<Finding> measured = new ArrayList<>();
+        List<SpecificationDeviation> measured = new ArrayList<>();
         PartStanding standing = before.standing();
         Optional<Specification> demanded =
                 scan.measured().flatMap(values -> sample.demanded(before.item().product()));
@@ -64,13 +65,15 @@ record ScanRules(GateSample sample, Expectation expected, ScanRequest scan, bool
             demanded.get()
                     .compare(scan.measured().orElseThrow())
                     .deviations()
-                    .forEach(one -> measured.add(new Finding(false, one)));
+                    .forEach(one -> measured.add(new SpecificationDeviation(false, one)));
             standing = standing.and(measured)
                     .with(measured.isEmpty() ? PartStanding.Sample.PASSED : PartStanding.Sample.NONE);
         }
-        KnownPart part = before.with(standing);
+        GatePartFacts part = before.with(standing);
         GateDecision decision = unlessRefused(part.decision(expected)
-                        .and(measured.stream().map(Finding::reason).toList()))
+                        .and(measured.stream()
+                                .map(SpecificationDeviation::reason)
+                                .toList()))
                 .after(scan.offline());
         if (decision.isAccepted()) {
             sample.count(List.of(part));
@@ -91,15 +94,15 @@ record ScanRules(GateSample sample, Expectation expected, ScanRequest scan, bool
 
     /** The rules are about a receipt, so they count only when nothing else keeps the goods out. */
     private GateDecision unlessRefused(GateDecision decision) {
-        return refused && decision.isAccepted() ? decision.and(List.of(Reason.AGAINST_RULE)) : decision;
+        return refused && decision.isAccepted() ? decision.and(List.of(GateRefusalReason.AGAINST_RULE)) : decision;
     }
 
     /** It is counted at once, or the sample would fall on every part that the device let in after it. */
-    private Ruling sampleLetInOffline(KnownPart part) {
+    private Ruling sampleLetInOffline(GatePartFacts part) {
         if (part.standing().sample() != PartStanding.Sample.DUE) {
             sample.count(List.of(part));
         }
-        GateDecision decision = GateDecision.because(List.of(Reason.ACCEPTED_OFFLINE));
+        GateDecision decision = GateDecision.because(List.of(GateRefusalReason.ACCEPTED_OFFLINE));
         return new Ruling(
                 decision,
                 List.of(part.with(part.standing().with(PartStanding.Sample.DUE))
@@ -108,21 +111,22 @@ record ScanRules(GateSample sample, Expectation expected, ScanRequest scan, bool
                 0);
     }
 
-    Ruling of(KnownUnit unit) {
+    Ruling of(GateUnitFacts unit) {
         GateDecision contents = UnitDecision.of(unit.facts(), expected).decision();
         if (unit.where() != ScanFacts.Whereabouts.ARRIVING) {
             return Ruling.only(contents.after(scan.offline()));
         }
         long missing = sample.missing(unit.good(expected));
-        GateDecision decision = unlessRefused(contents.and(missing > 0 ? List.of(Reason.SAMPLE_IN_UNIT) : List.of()))
+        GateDecision decision = unlessRefused(
+                        contents.and(missing > 0 ? List.of(GateRefusalReason.SAMPLE_IN_UNIT) : List.of()))
                 .after(scan.offline());
         if (decision.isAccepted()) {
             sample.count(unit.parts());
         }
-        List<Reason> shared = decision.reasons().stream()
+        List<GateRefusalReason> shared = decision.reasons().stream()
                 .filter(reason -> !contents.reasons().contains(reason))
                 .toList();
-        List<KnownPart> parts = unit.parts().stream()
+        List<GatePartFacts> parts = unit.parts().stream()
                 .map(part -> part.becomes(
                         decision.state(),
                         GateDecision.because(part.ownReasons(expected))

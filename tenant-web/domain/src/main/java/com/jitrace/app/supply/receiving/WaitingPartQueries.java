@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.goods.code.RevealingCodes;
-import com.jitrace.app.goods.code.RevealingCodes.CodePurpose;
+import com.jitrace.app.goods.code.CodeRevealService;
+import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.organisation.account.Allowed;
@@ -12,10 +12,10 @@ import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.decision.Finding;
 import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.supply.decision.PartState;
-import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.gate.ReceivingGate;
 import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -67,8 +67,8 @@ public class WaitingPartQueries {
             Origin origin,
             int parts,
             PartState state,
-            List<Reason> reasons,
-            List<Finding> findings,
+            List<GateRefusalReason> reasons,
+            List<SpecificationDeviation> findings,
             String scan,
             boolean asked,
             long since) {
@@ -81,14 +81,14 @@ public class WaitingPartQueries {
             if (state != PartState.ASIDE) {
                 return state.name();
             }
-            if (reasons.contains(Reason.SAMPLE_IN_UNIT)) {
+            if (reasons.contains(GateRefusalReason.SAMPLE_IN_UNIT)) {
                 return "SAMPLE";
             }
-            return reasons.contains(Reason.ACCEPTED_OFFLINE) ? "TAKE_OUT" : "DECIDE";
+            return reasons.contains(GateRefusalReason.ACCEPTED_OFFLINE) ? "TAKE_OUT" : "DECIDE";
         }
 
         public boolean canBeOpened() {
-            return isUnit() && !reasons.contains(Reason.PUT_ASIDE);
+            return isUnit() && !reasons.contains(GateRefusalReason.PUT_ASIDE);
         }
 
         /** What a request to let it in names: its decision, the part if it came out of a unit without one, or "" when none can be made. */
@@ -106,8 +106,8 @@ public class WaitingPartQueries {
     public record Origin(String part, String supplier, String gate) {}
 
     private final Databases databases;
-    private final FactFinding finding;
-    private final RevealingCodes revealing;
+    private final PartFactCollector partFactCollector;
+    private final CodeRevealService codeRevealService;
     private final UnitLabelRepository unitLabelRepository;
     private final CurrentUser user;
     private final Session session;
@@ -115,14 +115,14 @@ public class WaitingPartQueries {
     @Inject
     WaitingPartQueries(
             Databases databases,
-            FactFinding finding,
-            RevealingCodes revealing,
+            PartFactCollector partFactCollector,
+            CodeRevealService codeRevealService,
             UnitLabelRepository unitLabelRepository,
             CurrentUser user,
             Session session) {
         this.databases = databases;
-        this.finding = finding;
-        this.revealing = revealing;
+        this.partFactCollector = partFactCollector;
+        this.codeRevealService = codeRevealService;
         this.unitLabelRepository = unitLabelRepository;
         this.user = user;
         this.session = session;
@@ -135,7 +135,7 @@ public class WaitingPartQueries {
 
     /** The number of parts and units that lie at any gate. */
     public long count() {
-        OwnParties self = finding.self(user.required().organisation());
+        OwnParties self = partFactCollector.self(user.required().organisation());
         return databases.inTransaction(
                 self.organisation(),
                 () -> Sql.of("SELECT COUNT(DISTINCT ?) FROM ?", GOODS, lying(self.brandParty()))
@@ -148,7 +148,7 @@ public class WaitingPartQueries {
     }
 
     public ListRows<WaitingPart> page(ListQuery query) {
-        OwnParties self = finding.self(user.required().organisation());
+        OwnParties self = partFactCollector.self(user.required().organisation());
         SqlList list = new SqlList(
                         "goods",
                         Sql.of(
@@ -180,11 +180,11 @@ public class WaitingPartQueries {
     }
 
     private List<WaitingPart> list(Sql wanted, Sql order) {
-        OwnParties self = finding.self(user.required().organisation());
+        OwnParties self = partFactCollector.self(user.required().organisation());
         return databases.inTransaction(self.organisation(), () -> {
             List<String> asked = Sql.of(
                             "SELECT subject FROM approval_request WHERE kind = ? AND state = 'WAITING'",
-                            OverridingDecisions.KIND)
+                            GateOverrideService.KIND)
                     .texts(session);
             return Sql.of(ROWS + " ORDER BY ?", GOODS, lying(self.brandParty()), wanted, order)
                     .list(session, row -> read(row, asked));
@@ -213,18 +213,18 @@ public class WaitingPartQueries {
                 new Origin(row.getString("part"), row.getString("supplier"), row.getString("gate_name")),
                 row.getInt("parts"),
                 state,
-                Arrays.stream(Reason.values())
-                        .filter(reason -> reason != Reason.IN_UNIT && named.contains(reason.name()))
+                Arrays.stream(GateRefusalReason.values())
+                        .filter(reason -> reason != GateRefusalReason.IN_UNIT && named.contains(reason.name()))
                         .toList(),
-                Finding.read(row.getString("findings")),
+                SpecificationDeviation.read(row.getString("findings")),
                 scan,
                 asked.contains(goods),
                 row.getLong("since"));
     }
 
     private String printed(String ref, int index) {
-        RevealingCodes.RevealedCodes codes =
-                revealing.openOwn(user.required().organisation(), CodePurpose.SINGLE_ITEM, ref, 1);
+        CodeRevealService.RevealedCodes codes =
+                codeRevealService.openOwn(user.required().organisation(), CodePurpose.SINGLE_ITEM, ref, 1);
         return codes.serial(index)
                 .map(PrintedSerial::text)
                 .orElseGet(() -> codes.code(index).value());

@@ -1,6 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -29,7 +29,13 @@ public class WaitingScanRepository {
     void add(String seen, GateScan scan, long height) {
         Sql.of(
                         "REPLACE INTO receiving_wait (" + COLUMNS + ", height) VALUES (?)",
-                        List.of(Secrets.sha256(seen), seen, scan.gateId(), scan.decidedBy(), scan.scannedAt(), height))
+                        List.of(
+                                SecretTokens.sha256(seen),
+                                seen,
+                                scan.gateId(),
+                                scan.decidedBy(),
+                                scan.scannedAt(),
+                                height))
                 .execute(session);
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.supply.registration;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.Decimal;
-import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationDocument;
@@ -44,7 +44,7 @@ final class RecordCheck {
     private final DecimalMark decimalMark;
     private final List<FieldFault> faults = new ArrayList<>();
 
-    RecordCheck(Assignment assignment, int row) {
+    RecordCheck(PartAssignment assignment, int row) {
         this(assignment.specification().specification(), assignment.product(), row);
     }
 
@@ -80,7 +80,7 @@ final class RecordCheck {
                     .map(one -> TypedValues.withoutThousandsPoint(one, cell))
                     .orElse(cell));
         }
-        Measured measured = measured(values);
+        MeasuredValues measured = measured(values);
         if (lot.length() > PartRecord.SERIAL_CHARACTERS_MAX) {
             fault("lot", lot, RecordProblem.SERIAL_LONG);
         }
@@ -115,14 +115,14 @@ final class RecordCheck {
         return OTHER_BLANKS.matcher(number).replaceAll(" ");
     }
 
-    private Measured measured(Map<String, Cell> typed) {
-        Map<String, Measured.Value> values = new TreeMap<>();
+    private MeasuredValues measured(Map<String, Cell> typed) {
+        Map<String, MeasuredValues.Value> values = new TreeMap<>();
         typed.forEach((name, cell) -> {
             if (cell.text().isBlank()) {
                 return;
             }
             Optional<Characteristic> known = characteristic(name);
-            boolean readable = cell.text().length() <= Measured.Value.CHARACTERS_MAX
+            boolean readable = cell.text().length() <= MeasuredValues.Value.CHARACTERS_MAX
                     && (cell.unit().isEmpty() || Characteristic.isUnit(cell.unit()));
             if (known.isEmpty()) {
                 fault(name, cell.text(), RecordProblem.UNKNOWN_CHARACTERISTIC);
@@ -134,12 +134,12 @@ final class RecordCheck {
                 String text = cell.text().strip();
                 values.put(
                         name,
-                        new Measured.Value(
+                        new MeasuredValues.Value(
                                 known.get().target() instanceof NominalValue.Number ? Decimal.withPoint(text) : text,
                                 cell.unit()));
             }
         });
-        return new Measured(values);
+        return new MeasuredValues(values);
     }
 
     private void fault(String subject, String value, RecordProblem kind) {

@@ -3,14 +3,14 @@ package com.jitrace.app.supply.registration;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnitsRow;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Translated;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,28 +42,28 @@ record RecordFile(Table table) {
 
     private static final List<String> FIELDS = List.of("code", "serial", "certificate");
     /** A characteristic of the same name goes first. Of a field's headers, the first that the file has counts. */
-    private static final Map<String, List<Header>> BY_DICTIONARY = Map.of(
-            "lot", List.of(Header.LOT, Header.HEAT),
-            "serial", List.of(Header.SERIAL),
-            "certificate", List.of(Header.CERTIFICATE));
+    private static final Map<String, List<ColumnHeader>> BY_DICTIONARY = Map.of(
+            "lot", List.of(ColumnHeader.LOT, ColumnHeader.HEAT),
+            "serial", List.of(ColumnHeader.SERIAL),
+            "certificate", List.of(ColumnHeader.CERTIFICATE));
 
-    private static final Predicate<String> CHANGES_MEANING = Header.STATUS
-            .or(Header.REJECTED)
-            .or(Header.SERIAL)
-            .or(Header.LOT)
-            .or(Header.EXPIRES)
-            .or(Header.CERTIFICATE);
+    private static final Predicate<String> CHANGES_MEANING = ColumnHeader.STATUS
+            .or(ColumnHeader.REJECTED)
+            .or(ColumnHeader.SERIAL)
+            .or(ColumnHeader.LOT)
+            .or(ColumnHeader.EXPIRES)
+            .or(ColumnHeader.CERTIFICATE);
 
     private static final Pattern WITH_UNIT = Pattern.compile("(.*?\\S)\\s*\\[(.+)]");
     private static final TableKind KIND = new TableKind(
             BYTES_MAX,
             ROWS_MAX,
             COLUMNS_MAX,
-            Header.CODE.or(Header.SERIAL).or(Header.CERTIFICATE),
+            ColumnHeader.CODE.or(ColumnHeader.SERIAL).or(ColumnHeader.CERTIFICATE),
             cell -> cell.chars().anyMatch(Character::isDigit)
                     && LabelText.code(cell).isPresent());
 
-    static RecordFile read(byte[] bytes) throws UnreadableTable {
+    static RecordFile read(byte[] bytes) throws UnreadableTableException {
         Table table = UnitsRow.intoHeader(KIND.read(bytes));
         Table named = table.withHeader(names(table.header()));
         if (named.header().contains("code") || table.rows().isEmpty()) {
@@ -76,21 +76,21 @@ record RecordFile(Table table) {
     }
 
     /** A table whose headers are in our words. */
-    static RecordFile of(Table table) throws UnreadableTable {
+    static RecordFile of(Table table) throws UnreadableTableException {
         List<String> names = table.header();
         if (!names.contains("code")) {
-            throw new UnreadableTable("import.column-missing", "code");
+            throw new UnreadableTableException("import.column-missing", "code");
         } else if (table.rows().isEmpty()) {
-            throw new UnreadableTable("table.empty");
+            throw new UnreadableTableException("table.empty");
         }
         for (int column = 0; column < names.size(); column++) {
             String name = names.get(column);
             if (name.length() > HEADER_CHARACTERS_MAX) {
-                throw new UnreadableTable("table.long-header", column + 1, HEADER_CHARACTERS_MAX);
+                throw new UnreadableTableException("table.long-header", column + 1, HEADER_CHARACTERS_MAX);
             }
             for (int other = 0; other < column && !name.isEmpty(); other++) {
                 if (withoutUnit(names.get(other)).equals(withoutUnit(name))) {
-                    throw new UnreadableTable("table.column-twice", table.name(other), table.name(column));
+                    throw new UnreadableTableException("table.column-twice", table.name(other), table.name(column));
                 }
             }
         }
@@ -116,7 +116,7 @@ record RecordFile(Table table) {
         return renamed.isEmpty() ? this : new RecordFile(renamed(table, renamed));
     }
 
-    private int[] columns(Header usual, Specification specification) {
+    private int[] columns(ColumnHeader usual, Specification specification) {
         return IntStream.range(0, header().size())
                 .filter(column -> usual.test(header().get(column)))
                 .filter(column -> !TypedValues.isCharacteristic(specification, withoutUnit(header().get(column))))
@@ -126,7 +126,7 @@ record RecordFile(Table table) {
     /** Another word for the code counts only in a file without "code", since it may be the name of a characteristic. */
     private static List<String> names(List<String> header) {
         // a brand's export calls the code "serial", as GS1 does
-        Predicate<String> other = header.contains("digital_link") ? Header.SERIAL : Header.CODE;
+        Predicate<String> other = header.contains("digital_link") ? ColumnHeader.SERIAL : ColumnHeader.CODE;
         Predicate<String> code = header.stream().anyMatch("code"::equalsIgnoreCase) ? "code"::equalsIgnoreCase : other;
         return header.stream()
                 .map(name -> code.test(name)
@@ -152,16 +152,16 @@ record RecordFile(Table table) {
     List<FileField> fields(Optional<Specification> specification) {
         List<Characteristic> characteristics =
                 specification.map(Specification::characteristics).orElse(List.of());
-        Map<String, Translated> labels = new LinkedHashMap<>();
+        Map<String, BilingualText> labels = new LinkedHashMap<>();
         Stream.of("code", "serial", "lot", "certificate")
-                .forEach(id -> labels.put(id, Translated.of("table.field." + id)));
+                .forEach(id -> labels.put(id, BilingualText.of("table.field." + id)));
         characteristics.forEach(one -> labels.put(
                 withUnit(one.name(), one.unit()),
-                Translated.by(language -> withUnit(one.name(), Characteristic.asDrawn(one.unit())))));
+                BilingualText.by(language -> withUnit(one.name(), Characteristic.asDrawn(one.unit())))));
         header().stream()
                 .filter(name -> !name.isEmpty())
                 .filter(specification.map(this::mayMatter).orElse(name -> true))
-                .forEach(name -> labels.putIfAbsent(name, new Translated(name, name)));
+                .forEach(name -> labels.putIfAbsent(name, new BilingualText(name, name)));
         return labels.entrySet().stream()
                 .map(one -> FileField.of(one.getKey(), one.getValue(), List.of(one.getKey()::equals)))
                 .toList();

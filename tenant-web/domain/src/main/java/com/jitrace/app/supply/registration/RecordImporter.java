@@ -4,7 +4,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.media.ArchiveRepository;
 import com.jitrace.app.goods.media.FileArchive;
-import com.jitrace.app.goods.recording.Commissioning;
+import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.organisation.account.Role;
@@ -16,20 +16,20 @@ import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.specification.Characteristic;
-import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.specification.MeasuredValues;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
-import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.BitSet;
@@ -60,26 +60,26 @@ public class RecordImporter implements Importer {
     public static final String PRODUCT = "product";
 
     private final UnitOfWork unitOfWork;
-    private final Commissioning commissioning;
-    private final Assignments assignments;
-    private final WritingRecords writing;
+    private final PartCommissioner partCommissioner;
+    private final PartAssignmentChecker partAssignmentChecker;
+    private final PartRecordWriter partRecordWriter;
     private final ArchiveRepository archiveRepository;
-    private final RepeatedSerials repeatedSerials;
+    private final RepeatedSerialFinder repeatedSerialFinder;
 
     @Inject
     RecordImporter(
             UnitOfWork unitOfWork,
-            Commissioning commissioning,
-            Assignments assignments,
-            WritingRecords writing,
+            PartCommissioner partCommissioner,
+            PartAssignmentChecker partAssignmentChecker,
+            PartRecordWriter partRecordWriter,
             ArchiveRepository archiveRepository,
-            RepeatedSerials repeatedSerials) {
+            RepeatedSerialFinder repeatedSerialFinder) {
         this.unitOfWork = unitOfWork;
-        this.commissioning = commissioning;
-        this.assignments = assignments;
-        this.writing = writing;
+        this.partCommissioner = partCommissioner;
+        this.partAssignmentChecker = partAssignmentChecker;
+        this.partRecordWriter = partRecordWriter;
         this.archiveRepository = archiveRepository;
-        this.repeatedSerials = repeatedSerials;
+        this.repeatedSerialFinder = repeatedSerialFinder;
     }
 
     @Override
@@ -108,9 +108,9 @@ public class RecordImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         RecordFile file = RecordFile.read(bytes);
-        IssuedItem first = firstItem(file).orElseThrow(() -> new UnreadableTable("part.file-codes"));
+        IssuedItem first = firstItem(file).orElseThrow(() -> new UnreadableTableException("part.file-codes"));
         return assignment(first)
                 .map(one -> file.readAs(one.specification().specification()))
                 .orElse(file)
@@ -126,7 +126,7 @@ public class RecordImporter implements Importer {
     }
 
     private Map<String, Code> codes(RecordFile file) {
-        return commissioning.read(
+        return partCommissioner.read(
                 unitOfWork.user().organisation(),
                 file.rows().stream().map(file::code).toList());
     }
@@ -138,15 +138,16 @@ public class RecordImporter implements Importer {
                 .map(codes(file)::get)
                 .filter(Objects::nonNull)
                 .toList();
-        Map<Code, IssuedItem> located = commissioning.locate(unitOfWork.user().organisation(), codes);
+        Map<Code, IssuedItem> located =
+                partCommissioner.locate(unitOfWork.user().organisation(), codes);
         return codes.stream()
                 .flatMap(code -> Stream.ofNullable(located.get(code)))
                 .findFirst();
     }
 
     /** Empty when the organisation may not, or no longer, register such parts. */
-    private Optional<Assignment> assignment(IssuedItem item) {
-        return assignments.find(unitOfWork.user().organisation(), item.brand(), item.productId());
+    private Optional<PartAssignment> assignment(IssuedItem item) {
+        return partAssignmentChecker.find(unitOfWork.user().organisation(), item.brand(), item.productId());
     }
 
     /** A rejected part can have a record, with its deviations. */
@@ -156,8 +157,8 @@ public class RecordImporter implements Importer {
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTable {
-        check.askAbout(Header.HEAT);
+    public Writer check(FileCheck check) throws UnreadableTableException {
+        check.askAbout(ColumnHeader.HEAT);
         Table table = check.file().table();
         List<List<String>> rows = check.file().rows().map(FieldRow::texts).toList();
         RecordFile file = RecordFile.of(table.withRows(rows)
@@ -165,27 +166,27 @@ public class RecordImporter implements Importer {
                         .mapToObj(check.file()::fieldOf)
                         .toList()));
         Optional<IssuedItem> first = firstItem(file);
-        Optional<Assignment> assignment = first.flatMap(this::assignment);
+        Optional<PartAssignment> assignment = first.flatMap(this::assignment);
         if (assignment.isEmpty() && check.isInJob()) {
-            throw new UnreadableTable("part.not-authorised-now");
+            throw new UnreadableTableException("part.not-authorised-now");
         }
         first.ifPresent(item -> check.setFact(PRODUCT, item.productId()));
         Map<String, Code> codes = codes(file);
-        CheckingFile.Result result = new CheckingFile(
+        RecordFileValidator.Result result = new RecordFileValidator(
                         file,
                         assignment,
                         codes,
-                        commissioning.locate(unitOfWork.user().organisation(), codes.values()),
+                        partCommissioner.locate(unitOfWork.user().organisation(), codes.values()),
                         FileArchive.of(
                                 archiveRepository, unitOfWork, check.options().text(FileArchive.OPTION)))
                 .check();
         boolean withDeviations = check.options().isSet(WITH_DEVIATIONS);
-        List<CheckingFile.Good> meant = result.good().stream()
+        List<RecordFileValidator.Good> meant = result.good().stream()
                 .filter(row -> !check.hasFault(row.line()))
                 .toList();
         // a restarted job finds its own records
-        List<CheckingFile.Good> good = check.isInJob() ? meant : unregistered(meant, check);
-        List<CheckingFile.Good> taken =
+        List<RecordFileValidator.Good> good = check.isInJob() ? meant : unregistered(meant, check);
+        List<RecordFileValidator.Good> taken =
                 good.stream().filter(row -> withDeviations || !row.deviates()).toList();
         (check.options().isSet(ImportOptions.LEAVE_OUT) ? taken : good)
                 .forEach(row -> check.row(row.line(), RowEffect.ADD, () -> describe(row.record())));
@@ -195,13 +196,15 @@ public class RecordImporter implements Importer {
         note(good, check);
         return assignment
                 .map(one -> writer(
-                        one, taken.stream().map(CheckingFile.Good::record).toList(), check))
+                        one,
+                        taken.stream().map(RecordFileValidator.Good::record).toList(),
+                        check))
                 .orElse(Writer.NOTHING);
     }
 
-    private List<CheckingFile.Good> unregistered(List<CheckingFile.Good> rows, FileCheck check) {
-        Predicate<PartRecord> registered = unitOfWork.inTransaction(
-                () -> registered(rows.stream().map(CheckingFile.Good::record).toList()));
+    private List<RecordFileValidator.Good> unregistered(List<RecordFileValidator.Good> rows, FileCheck check) {
+        Predicate<PartRecord> registered = unitOfWork.inTransaction(() ->
+                registered(rows.stream().map(RecordFileValidator.Good::record).toList()));
         rows.stream()
                 .filter(row -> registered.test(row.record()))
                 .forEach(row -> check.fault(RecordProblem.REGISTERED_ALREADY.fault(
@@ -211,7 +214,8 @@ public class RecordImporter implements Importer {
 
     private Predicate<PartRecord> registered(List<PartRecord> records) {
         Map<String, BitSet> known = new HashMap<>();
-        writing.registered(records)
+        partRecordWriter
+                .registered(records)
                 .forEach(span ->
                         known.computeIfAbsent(span.ref(), ref -> new BitSet()).set(span.first(), span.last() + 1));
         return record -> known.getOrDefault(record.ref(), new BitSet()).get(record.first());
@@ -224,19 +228,20 @@ public class RecordImporter implements Importer {
         }
     }
 
-    private void note(List<CheckingFile.Good> good, FileCheck check) {
-        long deviating = good.stream().filter(CheckingFile.Good::deviates).count();
+    private void note(List<RecordFileValidator.Good> good, FileCheck check) {
+        long deviating =
+                good.stream().filter(RecordFileValidator.Good::deviates).count();
         if (deviating > 0) {
             check.note(Sentence.of(
                     SUMMARY, check.rowCount(), good.size() - deviating, deviating, check.rowCount() - good.size()));
         }
         unitOfWork
-                .inTransaction(() -> repeatedSerials.notes(check.fact(PRODUCT), good))
+                .inTransaction(() -> repeatedSerialFinder.notes(check.fact(PRODUCT), good))
                 .forEach(check::note);
     }
 
     private static RowChange describe(PartRecord record) {
-        return RowChange.of(Translated.by(language -> ItemNumbers.forPeople(record.subject(), Texts.in(language))))
+        return RowChange.of(BilingualText.by(language -> ItemNumbers.forPeople(record.subject(), Texts.in(language))))
                 .with("serial", record.serial())
                 .with("lot", record.lot())
                 .with("certificate", record.certificate())
@@ -244,7 +249,7 @@ public class RecordImporter implements Importer {
     }
 
     /** The values with their units, by name. */
-    static Map<String, String> shown(Measured measured) {
+    static Map<String, String> shown(MeasuredValues measured) {
         return measured.values().entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey,
@@ -253,33 +258,34 @@ public class RecordImporter implements Importer {
                                 .strip()));
     }
 
-    private Writer writer(Assignment assignment, List<PartRecord> records, FileCheck check) {
+    private Writer writer(PartAssignment assignment, List<PartRecord> records, FileCheck check) {
         Optional<PlaceInput> where = PlaceOption.in(check.options());
         unitOfWork
-                .inTransaction(() -> commissioning.uncovered(assignment.role(), where))
+                .inTransaction(() -> partCommissioner.uncovered(assignment.role(), where))
                 .ifPresent(
                         uncovered -> check.faultOfCommit(FieldFault.of("", "part.region", uncovered.allowedCodes())));
         return run -> {
-            for (int from = 0; from < records.size(); from += Commissioning.ENTRIES_MAX) {
+            for (int from = 0; from < records.size(); from += PartCommissioner.ENTRIES_MAX) {
                 List<PartRecord> some =
-                        records.subList(from, Math.min(records.size(), from + Commissioning.ENTRIES_MAX));
+                        records.subList(from, Math.min(records.size(), from + PartCommissioner.ENTRIES_MAX));
                 unitOfWork.inTransaction(() -> {
-                    writing.alone();
+                    partRecordWriter.alone();
                     return run.portion(() -> write(assignment, some, where));
                 });
                 run.progress(from + some.size());
             }
-            return ListOutcome.Stored.NOTHING;
+            return SaveResult.Stored.NOTHING;
         };
     }
 
-    private ListOutcome write(Assignment assignment, List<PartRecord> records, Optional<PlaceInput> where) {
+    private SaveResult write(PartAssignment assignment, List<PartRecord> records, Optional<PlaceInput> where) {
         List<PartRecord> left =
                 records.stream().filter(registered(records).negate()).toList();
         return left.isEmpty()
-                ? ListOutcome.Stored.NOTHING
-                : writing.write(unitOfWork.user(), assignment, left, where)
-                        .map(written -> new ListOutcome.Stored(List.of(), left.size(), 0, List.of(written.row())))
-                        .orElse(ListOutcome.Stored.NOTHING);
+                ? SaveResult.Stored.NOTHING
+                : partRecordWriter
+                        .write(unitOfWork.user(), assignment, left, where)
+                        .map(written -> new SaveResult.Stored(List.of(), left.size(), 0, List.of(written.row())))
+                        .orElse(SaveResult.Stored.NOTHING);
     }
 }

@@ -1,9 +1,9 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.part.StoredRecord;
-import com.jitrace.app.supply.part.StoredSeal;
-import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.supply.part.SealedValueOpening;
+import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -14,7 +14,7 @@ import org.hibernate.Session;
 @Dependent
 class RegistrationQueries {
     /** A record with the openings of its sealed values. */
-    record Copy(StoredRecord record, List<StoredSeal> seals) {}
+    record Copy(PartRecordEntry record, List<SealedValueOpening> seals) {}
 
     private final Session session;
     private final PartRepository partRepository;
@@ -25,61 +25,62 @@ class RegistrationQueries {
         this.partRepository = partRepository;
     }
 
-    List<String> commitments(WritingRecords.Span span) {
+    List<String> commitments(PartRecordWriter.Span span) {
         return session
                 .createQuery(
-                        "select r from StoredRecord r where r.ref = :ref and r.firstIndex <= :last"
+                        "select r from PartRecordEntry r where r.ref = :ref and r.firstIndex <= :last"
                                 + " and r.lastIndex >= :first order by r.firstIndex",
-                        StoredRecord.class)
+                        PartRecordEntry.class)
                 .setParameter("ref", span.ref())
                 .setParameter("first", span.first())
                 .setParameter("last", span.last())
                 .list()
                 .stream()
                 .filter(stored -> !partRepository.isRefused(stored))
-                .map(StoredRecord::commitment)
+                .map(PartRecordEntry::commitment)
                 .toList();
     }
 
     List<Copy> copies(List<String> commitments) {
 
-        return session.findMultiple(StoredRecord.class, commitments).stream()
+        return session.findMultiple(PartRecordEntry.class, commitments).stream()
                 .map(stored -> new Copy(
                         stored.copy(),
                         partRepository.seals(stored).stream()
-                                .map(StoredSeal::copy)
+                                .map(SealedValueOpening::copy)
                                 .toList()))
                 .toList();
     }
 
     boolean keep(List<Copy> copies, boolean opened) {
         copies.stream()
-                .filter(copy -> session.find(StoredRecord.class, copy.record().commitment()) == null)
+                .filter(copy ->
+                        session.find(PartRecordEntry.class, copy.record().commitment()) == null)
                 .forEach(copy -> session.persist(copy.record().copy()));
         session.flush();
         if (opened) {
             copies.stream()
                     .flatMap(copy -> copy.seals().stream())
-                    .filter(seal -> session.find(StoredSeal.class, seal.commitment()) == null)
+                    .filter(seal -> session.find(SealedValueOpening.class, seal.commitment()) == null)
                     .forEach(seal -> session.persist(seal.copy()));
         }
         return true;
     }
 
-    List<WritingRecords.Span> registered(WritingRecords.Span within) {
+    List<PartRecordWriter.Span> registered(PartRecordWriter.Span within) {
         return session
                 .createQuery(
-                        "select r.firstIndex, r.lastIndex from StoredRecord r where r.ref = :ref and r.firstIndex <= :last"
-                                + " and r.lastIndex >= :first and not exists (select o.id from OutboxRow o"
+                        "select r.firstIndex, r.lastIndex from PartRecordEntry r where r.ref = :ref and r.firstIndex <= :last"
+                                + " and r.lastIndex >= :first and not exists (select o.id from OutboxMessage o"
                                 + " where o.id = r.outboxId and o.state = :refused)",
                         Run.Span.class)
                 .setParameter("ref", within.ref())
                 .setParameter("first", within.first())
                 .setParameter("last", within.last())
-                .setParameter("refused", OutboxRow.State.REFUSED)
+                .setParameter("refused", OutboxMessage.State.REFUSED)
                 .list()
                 .stream()
-                .map(span -> new WritingRecords.Span(within.ref(), span.first(), span.last()))
+                .map(span -> new PartRecordWriter.Span(within.ref(), span.first(), span.last()))
                 .toList();
     }
 }

@@ -1,53 +1,53 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.goods.adoption.AdoptingLabels;
+import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
 import com.jitrace.app.goods.code.CodeBatchRepository;
-import com.jitrace.app.goods.code.IssuingCodes;
-import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.goods.code.CodeIssueJob;
+import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.code.QuotaReservation;
-import com.jitrace.app.goods.outcome.RolledBack;
+import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.supply.part.Allotments;
+import com.jitrace.app.supply.part.AllotmentLookup;
 import com.jitrace.app.supply.part.PartDrawRepository;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/** Stores the batch of a sheet's new parts, in the manufacturer's open database. Refusals are thrown as {@link RolledBack}. */
+/** Stores the batch of a sheet's new parts, in the manufacturer's open database. Refusals are thrown as {@link RefusalRollbackException}. */
 @Dependent
 class SheetBatchRepository {
     private final QuotaReservation reserving;
-    private final IssuingCodes issuing;
-    private final AdoptingLabels adopting;
-    private final Allotments allotments;
+    private final CodeIssueJob codeIssueJob;
+    private final SupplierLabelAdopter supplierLabelAdopter;
+    private final AllotmentLookup allotmentLookup;
     private final CodeBatchRepository codeBatchRepository;
     private final PartDrawRepository partDrawRepository;
 
     @Inject
     SheetBatchRepository(
             QuotaReservation reserving,
-            IssuingCodes issuing,
-            AdoptingLabels adopting,
-            Allotments allotments,
+            CodeIssueJob codeIssueJob,
+            SupplierLabelAdopter supplierLabelAdopter,
+            AllotmentLookup allotmentLookup,
             CodeBatchRepository codeBatchRepository,
             PartDrawRepository partDrawRepository) {
         this.reserving = reserving;
-        this.issuing = issuing;
-        this.adopting = adopting;
-        this.allotments = allotments;
+        this.codeIssueJob = codeIssueJob;
+        this.supplierLabelAdopter = supplierLabelAdopter;
+        this.allotmentLookup = allotmentLookup;
         this.codeBatchRepository = codeBatchRepository;
         this.partDrawRepository = partDrawRepository;
     }
 
     void lock() {
-        allotments.lock();
+        allotmentLookup.lock();
     }
 
     /** Returns the submission. */
     long add(SignedIn who, SheetPlan plan, String ref, long now) {
         SheetTarget target = plan.target();
-        long left = allotments.left(target.allotment());
+        long left = allotmentLookup.left(target.allotment());
         if (plan.pieces() > left) {
             throw SheetCodeIssuer.refused("sheet.over-grant", left);
         } else if (target.allotment().hasMarks()) {
@@ -55,23 +55,25 @@ class SheetBatchRepository {
                     .flatMap(row -> row.mark().stream())
                     .map(PrintedSerial::text)
                     .toList();
-            adopting.adopt(
+            supplierLabelAdopter
+                    .adopt(
                             who,
                             target.part(),
                             "",
-                            new AdoptingLabels.ForeignLabels(ref, target.part().gtin(), AdoptingLabels.OF_MARKS, marks))
+                            new SupplierLabelAdopter.ForeignLabels(
+                                    ref, target.part().gtin(), SupplierLabelAdopter.OF_MARKS, marks))
                     .ifPresent(fault -> {
                         throw SheetCodeIssuer.refused(
                                 fault.why().key(), fault.why().arguments().toArray());
                     });
         } else if (reserving.reserveWithoutIssue(who, ref, target.part().id(), plan.pieces(), "")
-                instanceof OrderingCodes.NotOrdered not) {
+                instanceof CodeOrderService.NotOrdered not) {
             throw SheetCodeIssuer.refused(not.code(), not.argument());
         } else {
-            issuing.send(
+            codeIssueJob.send(
                     who,
                     ref,
-                    issuing.unissued(who.organisation(), ref).orElseThrow().tree());
+                    codeIssueJob.unissued(who.organisation(), ref).orElseThrow().tree());
         }
         partDrawRepository.addDraw(target.allotment(), ref, plan.pieces(), who.accountId(), now);
         return codeBatchRepository.submission(ref);

@@ -1,36 +1,40 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.goods.adoption.AdoptingLabels;
-import com.jitrace.app.goods.code.BatchRefs;
+import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
+import com.jitrace.app.goods.code.BatchRefGenerator;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.outcome.RolledBack;
+import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 
-/** Issues one code for each new part of a sheet, within the supplier's allotment. Refusals are thrown as {@link RolledBack}. */
+/** Issues one code for each new part of a sheet, within the supplier's allotment. Refusals are thrown as {@link RefusalRollbackException}. */
 @ApplicationScoped
 class SheetCodeIssuer {
     private final UnitOfWork unitOfWork;
     private final SheetBatchRepository batches;
-    private final BatchRefs refs;
-    private final AdoptingLabels adopting;
+    private final BatchRefGenerator batchRefGenerator;
+    private final SupplierLabelAdopter supplierLabelAdopter;
 
     @Inject
-    SheetCodeIssuer(UnitOfWork unitOfWork, SheetBatchRepository batches, BatchRefs refs, AdoptingLabels adopting) {
+    SheetCodeIssuer(
+            UnitOfWork unitOfWork,
+            SheetBatchRepository batches,
+            BatchRefGenerator batchRefGenerator,
+            SupplierLabelAdopter supplierLabelAdopter) {
         this.batches = batches;
         this.unitOfWork = unitOfWork;
-        this.refs = refs;
-        this.adopting = adopting;
+        this.batchRefGenerator = batchRefGenerator;
+        this.supplierLabelAdopter = supplierLabelAdopter;
     }
 
     /** Returns the name of the batch; call it before the transaction. */
     String prepare(SheetPlan plan) {
         if (plan.target().allotment().hasMarks()) {
-            adopting.prepare(unitOfWork.user().organisation());
+            supplierLabelAdopter.prepare(unitOfWork.user().organisation());
         }
-        return refs.unusedRef();
+        return batchRefGenerator.unusedRef();
     }
 
     /** It must be the transaction's first read. */
@@ -43,7 +47,7 @@ class SheetCodeIssuer {
         return batches.add(unitOfWork.user(), plan, ref, unitOfWork.now());
     }
 
-    static RolledBack refused(String key, Object... arguments) {
-        return new RolledBack(List.of(new Refusal("", key).withArguments(arguments)));
+    static RefusalRollbackException refused(String key, Object... arguments) {
+        return new RefusalRollbackException(List.of(new Refusal("", key).withArguments(arguments)));
     }
 }

@@ -2,15 +2,15 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.table.FieldFile.FieldRow;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
 import com.jitrace.app.table.ValueKind;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,22 +42,22 @@ public final class SheetColumns {
         for (Characteristic one : target.specification().characteristics()) {
             FileField field = FileField.of(
                     id(one),
-                    Translated.by(language -> title(one)),
+                    BilingualText.by(language -> title(one)),
                     List.of(FileField.spelled(one.name())
                             .or(header -> FileField.spelled(one.name()).test(withoutUnit(header)))));
             fields.put(field.id(), one.required() ? field.required() : field);
         }
         Stream.of(
                         target.allotment().hasMarks()
-                                ? FileField.of(SERIAL, Header.SERIAL, Header.OTHER_CODE, Header.CODE)
+                                ? FileField.of(SERIAL, ColumnHeader.SERIAL, ColumnHeader.OTHER_CODE, ColumnHeader.CODE)
                                         .holding(ValueKind.NEW_IDENTIFIER)
                                         .required()
-                                : FileField.of(SERIAL, Header.SERIAL, Header.OTHER_CODE)
+                                : FileField.of(SERIAL, ColumnHeader.SERIAL, ColumnHeader.OTHER_CODE)
                                         .holding(ValueKind.REFERENCE),
-                        FileField.of(LOT, Header.LOT),
-                        FileField.of(HEAT, Header.HEAT),
-                        FileField.of(CERTIFICATE, Header.CERTIFICATE, Header.FILE),
-                        FileField.of(QUANTITY, Header.QUANTITY, Header.MOVED_QUANTITY))
+                        FileField.of(LOT, ColumnHeader.LOT),
+                        FileField.of(HEAT, ColumnHeader.HEAT),
+                        FileField.of(CERTIFICATE, ColumnHeader.CERTIFICATE, ColumnHeader.FILE),
+                        FileField.of(QUANTITY, ColumnHeader.QUANTITY, ColumnHeader.MOVED_QUANTITY))
                 .forEach(field -> fields.putIfAbsent(field.id(), field));
         return List.copyOf(fields.values());
     }
@@ -71,7 +71,7 @@ public final class SheetColumns {
                         ? characteristic.unit()
                         : Stream.of(parts.group(2), parts.group(3), parts.group(4))
                                 .filter(Objects::nonNull)
-                                .map(Spelling::plain)
+                                .map(SpellingNormaliser::plain)
                                 .filter(REMARK.asMatchPredicate().negate())
                                 .findFirst()
                                 .orElse(characteristic.unit());

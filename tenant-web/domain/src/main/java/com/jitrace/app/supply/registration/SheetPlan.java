@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.supply.part.EnteredBy;
-import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.supply.part.PartRecordEntry;
 import java.util.List;
 
 /**
@@ -14,10 +14,10 @@ record SheetPlan(
         SheetTarget target,
         String order,
         List<SheetRow> added,
-        List<StoredRecord> deliveredAgain,
+        List<PartRecordEntry> deliveredAgain,
         List<LateCertificate> certificates) {
     /** For parts whose record has none. */
-    record LateCertificate(SheetRow row, StoredRecord stored) {}
+    record LateCertificate(SheetRow row, PartRecordEntry stored) {}
 
     int pieces() {
         return added.stream().mapToInt(SheetRow::pieces).sum();

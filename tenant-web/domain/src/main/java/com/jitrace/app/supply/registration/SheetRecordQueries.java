@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.goods.adoption.AdoptingLabels;
+import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.MakerQueries;
 import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
@@ -23,23 +23,23 @@ import java.util.stream.Collectors;
 @Dependent
 class SheetRecordQueries {
     private final ReadModelQueries readModelQueries;
-    private final AdoptingLabels adopting;
+    private final SupplierLabelAdopter supplierLabelAdopter;
     private final MakerQueries makerQueries;
     private final PartRepository partRepository;
 
     @Inject
     SheetRecordQueries(
             ReadModelQueries readModelQueries,
-            AdoptingLabels adopting,
+            SupplierLabelAdopter supplierLabelAdopter,
             MakerQueries makerQueries,
             PartRepository partRepository) {
         this.readModelQueries = readModelQueries;
-        this.adopting = adopting;
+        this.supplierLabelAdopter = supplierLabelAdopter;
         this.makerQueries = makerQueries;
         this.partRepository = partRepository;
     }
 
-    Map<SheetRow.Key, StoredRecord> known(SheetTarget target, List<SheetRow> rows) {
+    Map<SheetRow.Key, PartRecordEntry> known(SheetTarget target, List<SheetRow> rows) {
         Map<Boolean, List<SheetRow.Key>> keys = rows.stream()
                 .map(SheetRow::key)
                 .collect(Collectors.partitioningBy(key -> key.serial().isEmpty()));
@@ -59,16 +59,16 @@ class SheetRecordQueries {
 
     /** Those marks of the rows that name an item already. */
     Set<PrintedSerial> takenMarks(OrganisationId brand, List<SheetRow> rows) {
-        return adopting.taken(
+        return supplierLabelAdopter.taken(
                 brand, rows.stream().flatMap(row -> row.mark().stream()).collect(Collectors.toSet()));
     }
 
-    PartRecord read(StoredRecord stored) {
+    PartRecord read(PartRecordEntry stored) {
         return partRepository.read(stored).record();
     }
 
     /** Those of a record's parts that are on their way back to their maker. */
-    List<BatchItems> sentBack(StoredRecord stored) {
+    List<BatchItems> sentBack(PartRecordEntry stored) {
         return Run.within(
                         readModelQueries.runs(stored.ref(), stored.first(), stored.last()),
                         stored.first(),

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.supply.part.PartRecordEntry;
 import java.util.Optional;
 
 /**
@@ -16,7 +16,7 @@ record SheetRow(
         int line, PartRecord record, int pieces, Optional<PrintedSerial> mark, String fileName, boolean deviates) {
     /** What tells a supplier's parts of one part number apart. */
     record Key(String serial, String lot) {
-        static Key of(StoredRecord stored) {
+        static Key of(PartRecordEntry stored) {
             return new Key(stored.serial(), stored.lot());
         }
     }

@@ -1,10 +1,10 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.goods.adoption.AdoptingLabels;
+import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
 import com.jitrace.app.goods.media.FileArchive;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.table.DecimalMark;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile.FieldRow;
@@ -48,7 +48,7 @@ record SheetRowReader(FileCheck check, SheetTarget target, FileArchive archive) 
             return Optional.empty();
         }
         Optional<PrintedSerial> mark = target.allotment().hasMarks()
-                ? AdoptingLabels.readMark(row.line(), serial, check::fault)
+                ? SupplierLabelAdopter.readMark(row.line(), serial, check::fault)
                 : Optional.empty();
         FileArchive.Found certificate = certificate(row);
         Map<String, RecordCheck.Cell> values = new LinkedHashMap<>();
@@ -116,7 +116,7 @@ record SheetRowReader(FileCheck check, SheetTarget target, FileArchive archive) 
             check.fault(row.fault(SheetColumns.QUANTITY, "sheet.quantity", PIECES_MAX));
         } else if (pieces.get() > 1
                 && (target.allotment().hasMarks()
-                        || (target.tracing() != Tracing.LOT
+                        || (target.tracing() != TracingMode.LOT
                                 && !row.text(SheetColumns.SERIAL).isEmpty()))) {
             check.fault(row.fault(SheetColumns.QUANTITY, "sheet.one-piece"));
         }

@@ -2,7 +2,7 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.supply.part.Allotment;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.specification.Specification;
 
 /**
@@ -14,7 +14,7 @@ public record SheetTarget(
         Allotment allotment,
         String supplierName,
         Product part,
-        Tracing tracing,
+        TracingMode tracing,
         Specification specification,
         long codesLeft) {
     String supplier() {

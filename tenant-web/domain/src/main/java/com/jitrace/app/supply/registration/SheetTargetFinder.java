@@ -2,9 +2,9 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.TracingMode;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -14,13 +14,13 @@ import java.util.Optional;
 public class SheetTargetFinder {
     private final UnitOfWork unitOfWork;
     private final SheetTargetQueries queries;
-    private final Partners partners;
+    private final PartnerLookup partnerLookup;
 
     @Inject
-    SheetTargetFinder(UnitOfWork unitOfWork, SheetTargetQueries queries, Partners partners) {
+    SheetTargetFinder(UnitOfWork unitOfWork, SheetTargetQueries queries, PartnerLookup partnerLookup) {
         this.queries = queries;
         this.unitOfWork = unitOfWork;
-        this.partners = partners;
+        this.partnerLookup = partnerLookup;
     }
 
     /** Empty unless the supplier has a grant of codes and is authorised to make the part number. Call it outside transactions. */
@@ -28,6 +28,6 @@ public class SheetTargetFinder {
     public Optional<SheetTarget> find(String party, String product) {
         return unitOfWork
                 .inTransaction(() -> queries.find(party, product))
-                .filter(target -> target.tracing() != Tracing.NONE && !partners.hasEnded(party));
+                .filter(target -> target.tracing() != TracingMode.NONE && !partnerLookup.hasEnded(party));
     }
 }

@@ -3,10 +3,10 @@ package com.jitrace.app.supply.registration;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.part.Allotments;
-import com.jitrace.app.supply.part.Mandates;
+import com.jitrace.app.supply.part.AllotmentLookup;
 import com.jitrace.app.supply.part.PartAllotmentRepository;
 import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.part.SupplierAuthorisationChecker;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Optional;
@@ -14,8 +14,8 @@ import java.util.Optional;
 /** Reads a supplier's grant with its part number, in the manufacturer's open database. */
 @Dependent
 class SheetTargetQueries {
-    private final Allotments allotments;
-    private final Mandates mandates;
+    private final AllotmentLookup allotmentLookup;
+    private final SupplierAuthorisationChecker supplierAuthorisationChecker;
 
     private final ProductRepository productRepository;
     private final PartnershipRepository partnershipRepository;
@@ -24,14 +24,14 @@ class SheetTargetQueries {
 
     @Inject
     SheetTargetQueries(
-            Allotments allotments,
-            Mandates mandates,
+            AllotmentLookup allotmentLookup,
+            SupplierAuthorisationChecker supplierAuthorisationChecker,
             ProductRepository productRepository,
             PartnershipRepository partnershipRepository,
             PartAllotmentRepository partAllotmentRepository,
             PartRepository partRepository) {
-        this.allotments = allotments;
-        this.mandates = mandates;
+        this.allotmentLookup = allotmentLookup;
+        this.supplierAuthorisationChecker = supplierAuthorisationChecker;
 
         this.productRepository = productRepository;
         this.partnershipRepository = partnershipRepository;
@@ -44,13 +44,13 @@ class SheetTargetQueries {
 
         return partAllotmentRepository
                 .find(Sql.ascii(party), Sql.ascii(product))
-                .filter(allotment -> mandates.covers(party, product))
+                .filter(allotment -> supplierAuthorisationChecker.covers(party, product))
                 .map(allotment -> new SheetTarget(
                         allotment,
                         partnershipRepository.nameOf(party).orElse(""),
                         productRepository.find(product).orElseThrow(),
                         partRepository.number(product).orElseThrow().tracing(),
                         partRepository.specification(product).orElseThrow().specification(),
-                        allotments.left(allotment)));
+                        allotmentLookup.left(allotment)));
     }
 }

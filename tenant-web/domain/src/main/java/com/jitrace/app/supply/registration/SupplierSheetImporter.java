@@ -8,14 +8,14 @@ import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.importing.Importer;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.attachment.AttachmentService;
+import com.jitrace.app.table.ColumnHeader;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.Header;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.Table;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.table.UnitsRow;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.text.Sentence;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -77,19 +77,19 @@ public class SupplierSheetImporter implements Importer {
     }
 
     @Override
-    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTable {
+    public Table read(byte[] bytes, ImportOptions options) throws UnreadableTableException {
         return UnitsRow.intoHeader(TableKind.of(RecordFile.ROWS_MAX, SheetColumns.fields(target(options)))
                 .read(bytes));
     }
 
     @Override
-    public List<FileField> fields(Table table, ImportOptions options) throws UnreadableTable {
+    public List<FileField> fields(Table table, ImportOptions options) throws UnreadableTableException {
         return SheetColumns.fields(target(options));
     }
 
-    private SheetTarget target(ImportOptions options) throws UnreadableTable {
+    private SheetTarget target(ImportOptions options) throws UnreadableTableException {
         return targets.find(options.text(PARTY), options.text(PRODUCT))
-                .orElseThrow(() -> new UnreadableTable("sheet.not-authorised"));
+                .orElseThrow(() -> new UnreadableTableException("sheet.not-authorised"));
     }
 
     @Override
@@ -98,9 +98,9 @@ public class SupplierSheetImporter implements Importer {
     }
 
     @Override
-    public Writer check(FileCheck check) throws UnreadableTable {
+    public Writer check(FileCheck check) throws UnreadableTableException {
         SheetTarget target = target(check.options());
-        check.askAbout(Header.CODE);
+        check.askAbout(ColumnHeader.CODE);
         FileArchive archive =
                 FileArchive.of(archiveRepository, unitOfWork, check.options().text(FileArchive.OPTION));
         List<SheetRow> rows =
@@ -127,14 +127,13 @@ public class SupplierSheetImporter implements Importer {
                 ? Long.MAX_VALUE
                 : Long.parseLong(check.options().text(PIECES_MAX));
         // the certificates go first, because a repeated sheet finds them and adds the rest
-        return run -> attachCertificates(plan) instanceof ListOutcome.NotStored not
-                ? not
-                : writer.write(plan, piecesMax, run);
+        return run ->
+                attachCertificates(plan) instanceof SaveResult.NotStored not ? not : writer.write(plan, piecesMax, run);
     }
 
-    private ListOutcome attachCertificates(SheetPlan plan) {
+    private SaveResult attachCertificates(SheetPlan plan) {
         return plan.certificates().isEmpty()
-                ? ListOutcome.Stored.NOTHING
+                ? SaveResult.Stored.NOTHING
                 : attachmentService.attachCertificates(plan.certificates().stream()
                         .map(one -> new AttachmentService.LateCertificate(
                                 one.stored(),

@@ -1,12 +1,12 @@
 package com.jitrace.app.supply.registration;
 
-import com.jitrace.app.goods.recording.Commissioning;
+import com.jitrace.app.goods.recording.PartCommissioner;
+import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.event.Subscriber;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.MakerQueries;
-import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.EntryCertified;
 import com.jitrace.chain.entry.Details;
@@ -18,7 +18,7 @@ import java.util.Set;
 
 /** Sends the parts of a supplier's sheet to the chain once that has their batch, which may first wait for the brand's own key. */
 @ApplicationScoped
-class SupplierSheetListener implements Subscriber {
+class SupplierSheetListener implements DomainEventListener {
     private final Databases databases;
     private final SupplierSheetRepository sheets;
     private final Outbox outbox;
@@ -48,10 +48,10 @@ class SupplierSheetListener implements Subscriber {
         EntryCertified issue = event.as(EntryCertified.class);
         return databases.inTransaction(brand, () -> {
             if (sheets.beginRegistration(issue.subject())) {
-                List<StoredRecord> records = makerQueries.records(issue.subject());
-                for (int from = 0; from < records.size(); from += Commissioning.ENTRIES_MAX) {
-                    List<StoredRecord> some =
-                            records.subList(from, Math.min(records.size(), from + Commissioning.ENTRIES_MAX));
+                List<PartRecordEntry> records = makerQueries.records(issue.subject());
+                for (int from = 0; from < records.size(); from += PartCommissioner.ENTRIES_MAX) {
+                    List<PartRecordEntry> some =
+                            records.subList(from, Math.min(records.size(), from + PartCommissioner.ENTRIES_MAX));
                     long submission = outbox.addAgain(brand, issue.author(), entries(issue.author(), some));
                     some.forEach(one -> one.sentWith(submission));
                     sheets.registeredWith(issue.subject(), submission);
@@ -61,11 +61,12 @@ class SupplierSheetListener implements Subscriber {
         });
     }
 
-    private static List<Statement> entries(String brandParty, List<StoredRecord> records) {
-        return Commissioning.entries(
+    private static List<Statement> entries(String brandParty, List<PartRecordEntry> records) {
+        return PartCommissioner.entries(
                 brandParty,
                 records.stream()
-                        .map(one -> new Commissioning.Piece(one.ref(), one.first(), one.last(), one.commitment(), true))
+                        .map(one ->
+                                new PartCommissioner.Piece(one.ref(), one.first(), one.last(), one.commitment(), true))
                         .toList(),
                 Details.none());
     }

@@ -8,10 +8,10 @@ import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.attachment.HeldFileQueries;
 import com.jitrace.app.supply.part.PartRecord;
-import com.jitrace.app.supply.part.StoredRecord;
+import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.text.Translated;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -45,14 +45,14 @@ class SupplierSheetPlanner {
                 .forEach(row -> check.fault(fault(row, "sheet.has-code")));
         SheetPlan plan = new SheetPlan(target, order, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         return unitOfWork.inTransaction(() -> {
-            Map<SheetRow.Key, StoredRecord> known = records.known(target, rows);
+            Map<SheetRow.Key, PartRecordEntry> known = records.known(target, rows);
             Set<PrintedSerial> taken = records.takenMarks(unitOfWork.user().organisation(), rows);
             Set<String> knownSerials = known.keySet().stream()
                     .map(SheetRow.Key::serial)
                     .filter(serial -> !serial.isEmpty())
                     .collect(Collectors.toSet());
             for (SheetRow row : rows) {
-                StoredRecord stored = known.get(row.key());
+                PartRecordEntry stored = known.get(row.key());
                 if (stored != null) {
                     planKnown(check, plan, row, stored);
                 } else if (row.mark().filter(taken::contains).isPresent()) {
@@ -69,7 +69,7 @@ class SupplierSheetPlanner {
         });
     }
 
-    private void planKnown(FileCheck check, SheetPlan plan, SheetRow row, StoredRecord stored) {
+    private void planKnown(FileCheck check, SheetPlan plan, SheetRow row, PartRecordEntry stored) {
         PartRecord before = records.read(stored);
         String certificate = row.record().certificate();
         boolean sentBack =
@@ -83,7 +83,7 @@ class SupplierSheetPlanner {
         RowChange change = RowChange.of(name(row));
         if (sentBack) {
             plan.deliveredAgain().add(stored);
-            change = change.with("status", Translated.of("sheet.again"));
+            change = change.with("status", BilingualText.of("sheet.again"));
             check.noteOnce(Sentence.of("sheet.again-how"));
         }
         if (!certificate.isEmpty()

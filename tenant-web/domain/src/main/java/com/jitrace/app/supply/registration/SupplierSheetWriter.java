@@ -1,13 +1,13 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.outcome.RolledBack;
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.goods.outcome.RefusalRollbackException;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.importing.ImportRun;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.supply.part.StoredRecord;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.table.SaveResult;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -18,32 +18,32 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class SupplierSheetWriter {
     private final UnitOfWork unitOfWork;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final SheetPartRepository parts;
     private final SheetCodeIssuer codes;
     private final SupplierSheetRepository sheets;
-    private final Events events;
+    private final EventPublisher eventPublisher;
 
     @Inject
     SupplierSheetWriter(
             UnitOfWork unitOfWork,
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             SheetPartRepository parts,
             SheetCodeIssuer codes,
             SupplierSheetRepository sheets,
-            Events events) {
-        this.organisations = organisations;
+            EventPublisher eventPublisher) {
+        this.organisationDirectory = organisationDirectory;
         this.parts = parts;
         this.unitOfWork = unitOfWork;
         this.codes = codes;
         this.sheets = sheets;
-        this.events = events;
+        this.eventPublisher = eventPublisher;
     }
 
     /** @param piecesMax of all sheets of the plan's order, if it has one */
-    ListOutcome write(SheetPlan plan, long piecesMax, ImportRun run) {
+    SaveResult write(SheetPlan plan, long piecesMax, ImportRun run) {
         String ref = codes.prepare(plan);
-        String brand = organisations.brandParty(unitOfWork.user().organisation());
+        String brand = organisationDirectory.brandParty(unitOfWork.user().organisation());
         try {
             return unitOfWork.inTransaction(() -> {
                 codes.lock();
@@ -56,19 +56,19 @@ class SupplierSheetWriter {
                     long changed = Stream.concat(
                                     plan.deliveredAgain().stream(),
                                     plan.certificates().stream().map(SheetPlan.LateCertificate::stored))
-                            .map(StoredRecord::commitment)
+                            .map(PartRecordEntry::commitment)
                             .distinct()
                             .count();
-                    return new ListOutcome.Stored(
+                    return new SaveResult.Stored(
                             plan.added().isEmpty() ? List.of() : List.of(ref),
                             plan.added().size(),
                             (int) changed,
                             submissions);
                 });
             });
-        } catch (RolledBack e) {
+        } catch (RefusalRollbackException e) {
             Refusal refusal = e.refusals().getFirst();
-            return ListOutcome.NotStored.of(
+            return SaveResult.NotStored.of(
                     "", refusal.code(), refusal.arguments().toArray());
         }
     }
@@ -96,7 +96,7 @@ class SupplierSheetWriter {
                 issue,
                 false));
         if (!plan.order().isEmpty()) {
-            events.publish(new SupplierSheetReceived(ref, target.supplierName(), plan.order()));
+            eventPublisher.publish(new SupplierSheetReceived(ref, target.supplierName(), plan.order()));
         }
         return issue;
     }

@@ -4,7 +4,7 @@ import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.Decimal;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.text.WrittenNumber;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -100,7 +100,7 @@ final class TypedValues {
     }
 
     private static RecordCheck.Cell value(Characteristic characteristic, String text, String unit) {
-        String plain = Spelling.plain(text);
+        String plain = SpellingNormaliser.plain(text);
         if (NO_VALUE.matcher(plain).matches() && characteristic.target().fit(text) != NominalValue.Fit.FITS) {
             return new RecordCheck.Cell("", unit);
         }
@@ -135,7 +135,8 @@ final class TypedValues {
 
     /** Width never matters, but the case of a designation does: the fit H7 is not h7. */
     private static boolean isSpelledOtherwise(String typed, String expected) {
-        String narrow = WIDE.matcher(typed).replaceAll(wide -> Matcher.quoteReplacement(Spelling.plain(wide.group())));
+        String narrow = WIDE.matcher(typed)
+                .replaceAll(wide -> Matcher.quoteReplacement(SpellingNormaliser.plain(wide.group())));
         return narrow.equals(expected) || (narrow.equalsIgnoreCase(expected) && narrow.matches("[\\p{L} -]{3,}"));
     }
 

@@ -2,22 +2,22 @@ package com.jitrace.app.supply.source;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.RevealingCodes;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.link.SupplyOriginService;
 import com.jitrace.app.supply.part.EnteredBy;
+import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.Run;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -37,25 +37,25 @@ public class PartSourceReader {
             Caffeine.newBuilder().maximumSize(BATCHES_CACHED_MAX).build();
 
     private final UnitOfWork unitOfWork;
-    private final RevealingCodes revealing;
+    private final CodeRevealService codeRevealService;
     private final SupplyOriginService origins;
-    private final Partners partners;
-    private final Organisations organisations;
+    private final PartnerLookup partnerLookup;
+    private final OrganisationDirectory organisationDirectory;
     private final PartRepository partRepository;
 
     @Inject
     PartSourceReader(
             UnitOfWork unitOfWork,
-            RevealingCodes revealing,
+            CodeRevealService codeRevealService,
             SupplyOriginService origins,
-            Partners partners,
-            Organisations organisations,
+            PartnerLookup partnerLookup,
+            OrganisationDirectory organisationDirectory,
             PartRepository partRepository) {
         this.unitOfWork = unitOfWork;
-        this.revealing = revealing;
+        this.codeRevealService = codeRevealService;
         this.origins = origins;
-        this.partners = partners;
-        this.organisations = organisations;
+        this.partnerLookup = partnerLookup;
+        this.organisationDirectory = organisationDirectory;
         this.partRepository = partRepository;
     }
 
@@ -74,13 +74,13 @@ public class PartSourceReader {
     }
 
     private List<PartSource> read(OrganisationId manufacturer, String ref, Run.Span items, boolean wholeLabels) {
-        if (revealing
+        if (codeRevealService
                 .findBatch(ref)
                 .filter(batch -> batch.brand().equals(manufacturer))
                 .isEmpty()) {
             return List.of();
         }
-        List<StoredRecord> records = unitOfWork.readDatabaseOf(
+        List<PartRecordEntry> records = unitOfWork.readDatabaseOf(
                 manufacturer,
                 () -> partRepository.records(ref, items.first(), items.last()).stream()
                         .filter(record -> !partRepository.isRefused(record))
@@ -92,27 +92,29 @@ public class PartSourceReader {
 
     /** For one item of a record that the signed-in manufacturer has read. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
-    public Optional<PartSource> of(StoredRecord record, int index) {
+    public Optional<PartSource> of(PartRecordEntry record, int index) {
         return sources(unitOfWork.user().organisation(), record, new Run.Span(index, index), true).stream()
                 .findFirst();
     }
 
     private List<PartSource> sources(
-            OrganisationId manufacturer, StoredRecord record, Run.Span items, boolean wholeLabels) {
-        return partners.directory(manufacturer)
+            OrganisationId manufacturer, PartRecordEntry record, Run.Span items, boolean wholeLabels) {
+        return partnerLookup
+                .directory(manufacturer)
                 .find(record.authorParty())
                 .map(supplier -> sources(manufacturer, record, supplier.name(), items, wholeLabels))
                 .orElse(List.of());
     }
 
     private List<PartSource> sources(
-            OrganisationId manufacturer, StoredRecord record, String supplier, Run.Span items, boolean wholeLabels) {
+            OrganisationId manufacturer, PartRecordEntry record, String supplier, Run.Span items, boolean wholeLabels) {
         String ref = record.ref();
-        Optional<String> brand = firstMaker(ref).flatMap(organisations::find).map(Organisation::name);
+        Optional<String> brand =
+                firstMaker(ref).flatMap(organisationDirectory::find).map(Organisation::name);
         Optional<EnteredBy> entered = record.entered();
         return unitOfWork.readDatabaseOf(manufacturer, () -> {
-            RevealingCodes.RevealedCodes codes =
-                    revealing.openOwn(manufacturer, RevealingCodes.CodePurpose.SINGLE_ITEM, ref, 1);
+            CodeRevealService.RevealedCodes codes =
+                    codeRevealService.openOwn(manufacturer, CodeRevealService.CodePurpose.SINGLE_ITEM, ref, 1);
             return IntStream.rangeClosed(Math.max(items.first(), record.first()), Math.min(items.last(), record.last()))
                     .mapToObj(index -> {
                         String label = codes.serial(index)

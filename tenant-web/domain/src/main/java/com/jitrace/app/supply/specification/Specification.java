@@ -37,7 +37,7 @@ public record Specification(List<Characteristic> characteristics, List<Specifica
     }
 
     /** The measured values that deviate from the specification. */
-    public SpecificationComparison compare(Measured measured) {
+    public SpecificationComparison compare(MeasuredValues measured) {
         return SpecificationComparison.of(this, measured);
     }
 

@@ -30,10 +30,10 @@ public record SpecificationComparison(List<Deviation> deviations) {
         return deviations.isEmpty();
     }
 
-    static SpecificationComparison of(Specification specification, Measured measured) {
+    static SpecificationComparison of(Specification specification, MeasuredValues measured) {
         List<Deviation> deviations = new ArrayList<>();
         for (Characteristic wanted : specification.characteristics()) {
-            Optional<Measured.Value> value = measured.value(wanted.name());
+            Optional<MeasuredValues.Value> value = measured.value(wanted.name());
             kind(wanted, value)
                     .ifPresent(kind -> deviations.add(new Deviation(
                             wanted.name(),
@@ -44,7 +44,7 @@ public record SpecificationComparison(List<Deviation> deviations) {
         return new SpecificationComparison(deviations);
     }
 
-    private static Optional<Kind> kind(Characteristic wanted, Optional<Measured.Value> value) {
+    private static Optional<Kind> kind(Characteristic wanted, Optional<MeasuredValues.Value> value) {
         if (value.isEmpty()) {
             return wanted.required() ? Optional.of(Kind.MISSING) : Optional.empty();
         }

@@ -28,12 +28,12 @@ public class HeldPartService {
      * @param builtInto the item that contains it, or ""
      */
     public record HeldPart(
-            String item, String product, Optional<PartSource> source, Standings standing, String builtInto) {}
+            String item, String product, Optional<PartSource> source, ItemStateCounts standing, String builtInto) {}
 
     private final UnitOfWork unitOfWork;
     private final HeldPartQueries queries;
     private final PartSourceReader sources;
-    private final NamingProducts products;
+    private final ProductNameService productNameService;
     private final TraceStartResolver starts;
 
     @Inject
@@ -41,12 +41,12 @@ public class HeldPartService {
             UnitOfWork unitOfWork,
             HeldPartQueries queries,
             PartSourceReader sources,
-            NamingProducts products,
+            ProductNameService productNameService,
             TraceStartResolver starts) {
         this.queries = queries;
         this.unitOfWork = unitOfWork;
         this.sources = sources;
-        this.products = products;
+        this.productNameService = productNameService;
         this.starts = starts;
     }
 
@@ -69,7 +69,7 @@ public class HeldPartService {
 
     private HeldPart read(ItemName item) {
         Run.Span one = new Run.Span(item.index(), item.index());
-        String product = products.find(item.batch()).orElse("");
+        String product = productNameService.find(item.batch()).orElse("");
         Optional<PartSource> source = sources.read(item.batch(), one).stream().findFirst();
         return unitOfWork.inTransaction(() -> {
             ItemState state = queries.state(item);
@@ -77,7 +77,7 @@ public class HeldPartService {
                     item.toString(),
                     product,
                     source,
-                    Standings.of(state, 1),
+                    ItemStateCounts.of(state, 1),
                     state.status().equals(ItemState.CONSUMED) ? queries.around(item) : "");
         });
     }

@@ -8,7 +8,7 @@ import java.util.List;
  * @param more whether stops were left out because the page is full; a trace from one of the last stops continues
  * @param deeper whether something follows after the deepest level
  */
-public record Trace(String title, List<Node> nodes, boolean more, boolean deeper) {
+public record Trace(String title, List<TraceNode> nodes, boolean more, boolean deeper) {
     /** Most stops on a page. */
     public static final int NODES_MAX = 200;
 

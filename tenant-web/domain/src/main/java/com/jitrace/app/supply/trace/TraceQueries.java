@@ -17,7 +17,7 @@ class TraceQueries {
     }
 
     /** The lots that the makers' records name; neighbouring parts may be of several. */
-    String recordedLots(Origin.Stretch items, KnownStops.Told told) {
+    String recordedLots(TraceOrigin.Stretch items, TraceStopReader.Told told) {
         return items.count() == 1 || told.records() == 0
                 ? told.lot()
                 : String.join(

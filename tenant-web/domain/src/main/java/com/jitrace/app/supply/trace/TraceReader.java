@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.trace;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.lot.LotRepository;
@@ -26,11 +26,11 @@ import java.util.Optional;
 class TraceReader {
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
-    private final Catalogue catalogue;
+    private final ProductCatalogue productCatalogue;
     private final CodeLookup codeLookup;
     private final LotRepository lotRepository;
     private final ProductRepository productRepository;
-    private final KnownStops.Factory knownStopsFactory;
+    private final TraceStopReader.Factory knownStopsFactory;
     private final TraceQueries traceQueries;
     private final PartQueries partQueries;
     private final RunRepository runRepository;
@@ -39,17 +39,17 @@ class TraceReader {
     TraceReader(
             Databases databases,
             ReadModelQueries readModelQueries,
-            Catalogue catalogue,
+            ProductCatalogue productCatalogue,
             CodeLookup codeLookup,
             LotRepository lotRepository,
             ProductRepository productRepository,
-            KnownStops.Factory knownStopsFactory,
+            TraceStopReader.Factory knownStopsFactory,
             TraceQueries traceQueries,
             PartQueries partQueries,
             RunRepository runRepository) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
-        this.catalogue = catalogue;
+        this.productCatalogue = productCatalogue;
         this.codeLookup = codeLookup;
         this.lotRepository = lotRepository;
         this.productRepository = productRepository;
@@ -60,13 +60,13 @@ class TraceReader {
     }
 
     /** The journey of the first of these items. */
-    List<ItemEvent> journey(OrganisationId self, Origin.Stretch items) {
+    List<ItemEvent> journey(OrganisationId self, TraceOrigin.Stretch items) {
         return databases.inTransaction(
                 self, () -> readModelQueries.journey(items.ref(), items.span().first()));
     }
 
     /** The items whose codes this brand issued. */
-    List<Origin.Stretch> issuedBy(OrganisationId brand, List<Origin.Stretch> items) {
+    List<TraceOrigin.Stretch> issuedBy(OrganisationId brand, List<TraceOrigin.Stretch> items) {
         return databases.inTransaction(
                 brand,
                 () -> items.stream()
@@ -74,23 +74,23 @@ class TraceReader {
                         .toList());
     }
 
-    Trace trace(OrganisationId self, Origin origin, Walk.Neighbours neighbours) {
-        Walk walk = Walk.from(origin.items(), neighbours, Trace.NODES_MAX);
-        Map<Origin.Stretch, KnownStops.Told> told =
+    Trace trace(OrganisationId self, TraceOrigin origin, TraceSearch.Neighbours neighbours) {
+        TraceSearch walk = TraceSearch.from(origin.items(), neighbours, Trace.NODES_MAX);
+        Map<TraceOrigin.Stretch, TraceStopReader.Told> told =
                 databases.inTransaction(self, () -> knownStopsFactory.read(readModelQueries, stops(walk)));
-        Map<String, String> names =
-                names(told.keySet().stream().map(Origin.Stretch::ref).distinct().toList());
+        Map<String, String> names = names(
+                told.keySet().stream().map(TraceOrigin.Stretch::ref).distinct().toList());
         return databases.inTransaction(self, () -> {
-            List<Node> nodes = new ArrayList<>();
-            for (Walk.Step step : walk.steps()) {
-                if (step.found() instanceof Walk.Near near) {
-                    KnownStops.Told one = told.get(near.items());
-                    Node.Content content =
-                            one == null ? new Node.Sealed(near.items().count()) : items(near.items(), one, names);
-                    nodes.add(new Node(nodes.size(), step.before(), step.depth(), content, near.in(), near.out()));
+            List<TraceNode> nodes = new ArrayList<>();
+            for (TraceSearch.Step step : walk.steps()) {
+                if (step.found() instanceof TraceSearch.Near near) {
+                    TraceStopReader.Told one = told.get(near.items());
+                    TraceNode.Content content =
+                            one == null ? new TraceNode.Sealed(near.items().count()) : items(near.items(), one, names);
+                    nodes.add(new TraceNode(nodes.size(), step.before(), step.depth(), content, near.in(), near.out()));
                 } else {
-                    Walk.Counted counted = (Walk.Counted) step.found();
-                    nodes.add(new Node(
+                    TraceSearch.Counted counted = (TraceSearch.Counted) step.found();
+                    nodes.add(new TraceNode(
                             nodes.size(),
                             step.before(),
                             step.depth(),
@@ -103,11 +103,11 @@ class TraceReader {
         });
     }
 
-    private static List<Origin.Stretch> stops(Walk walk) {
+    private static List<TraceOrigin.Stretch> stops(TraceSearch walk) {
         return walk.steps().stream()
-                .map(Walk.Step::found)
-                .filter(Walk.Near.class::isInstance)
-                .map(near -> ((Walk.Near) near).items())
+                .map(TraceSearch.Step::found)
+                .filter(TraceSearch.Near.class::isInstance)
+                .map(near -> ((TraceSearch.Near) near).items())
                 .distinct()
                 .toList();
     }
@@ -118,35 +118,35 @@ class TraceReader {
         for (String ref : refs) {
             codeLookup
                     .findBatch(ref)
-                    .flatMap(item -> catalogue.find(item.brand(), item.productId()))
+                    .flatMap(item -> productCatalogue.find(item.brand(), item.productId()))
                     .map(Product::name)
                     .ifPresent(name -> names.put(ref, name));
         }
         return names;
     }
 
-    private Node.Content items(Origin.Stretch items, KnownStops.Told told, Map<String, String> names) {
+    private TraceNode.Content items(TraceOrigin.Stretch items, TraceStopReader.Told told, Map<String, String> names) {
         String lot = told.state().lot();
-        return new Node.Items(
+        return new TraceNode.Items(
                 items,
                 names.getOrDefault(items.ref(), ""),
                 told.state(),
-                items.count() == 1 ? Standings.of(told.state(), 1) : Standings.read(runRepository, items),
+                items.count() == 1 ? ItemStateCounts.of(told.state(), 1) : ItemStateCounts.read(runRepository, items),
                 told.maker(),
                 lot.isEmpty() ? traceQueries.recordedLots(items, told) : label(lot),
                 told.records());
     }
 
-    private Node.Content pieces(Walk.Counted counted) {
+    private TraceNode.Content pieces(TraceSearch.Counted counted) {
 
         Optional<CertifiedLot> lot = partQueries.lot(counted.lot());
         if (lot.isEmpty() && partQueries.flowsOf(counted.lot(), 1).isEmpty()) {
-            return new Node.Sealed(counted.unit().whole(counted.pieces()));
+            return new TraceNode.Sealed(counted.unit().whole(counted.pieces()));
         }
         String product = lot.flatMap(known -> productRepository.find(known.productId()))
                 .map(Product::name)
                 .orElse("");
-        return new Node.Pieces(
+        return new TraceNode.Pieces(
                 label(counted.lot()),
                 product,
                 counted.unit().whole(counted.pieces()),

@@ -8,8 +8,8 @@ import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.link.SupplyShipmentRepository;
+import com.jitrace.app.supply.part.PartRecordEntry;
 import com.jitrace.app.supply.part.PartRepository;
-import com.jitrace.app.supply.part.StoredRecord;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -66,7 +66,7 @@ class TraceStartResolver {
      * their maker's records. A label names the lots of all products that have it; empty when one of several is of counted pieces, or when
      * several makers or part numbers have the number in their records.
      */
-    Optional<Origin> find(OrganisationId self, String typed) {
+    Optional<TraceOrigin> find(OrganisationId self, String typed) {
         String text = typed.trim();
 
         Optional<IssuedItem> located = codeLookup.read(self, text).flatMap(codeLookup::locate);
@@ -74,7 +74,7 @@ class TraceStartResolver {
         boolean mayBeLot = LabelText.code(text).isEmpty();
         return databases.inTransaction(
                 self,
-                () -> located.flatMap(item -> (mayBeLot ? lot(text) : Optional.<Origin>empty())
+                () -> located.flatMap(item -> (mayBeLot ? lot(text) : Optional.<TraceOrigin>empty())
                                 .or(() -> item(item.ref(), item.index())))
                         .or(() -> named(text))
                         .or(() -> batch(text))
@@ -83,53 +83,53 @@ class TraceStartResolver {
                         .or(() -> numbered(text)));
     }
 
-    private Optional<Origin> named(String text) {
+    private Optional<TraceOrigin> named(String text) {
         Matcher name = NAME.matcher(text);
         return name.matches() ? item(name.group(1), Integer.parseInt(name.group(2))) : Optional.empty();
     }
 
     /** Tried last, because a lot can be called "SEALS 7". */
-    private Optional<Origin> numbered(String text) {
+    private Optional<TraceOrigin> numbered(String text) {
         return ItemNumbers.read(text).flatMap(some -> ofNumbers(text, some));
     }
 
-    private Optional<Origin> ofNumbers(String title, ItemNumbers some) {
+    private Optional<TraceOrigin> ofNumbers(String title, ItemNumbers some) {
         return some.isOne()
                 ? item(some.ref(), some.first())
-                : visible(title, List.of(new Origin.Stretch(some.ref(), new Run.Span(some.first(), some.last()))));
+                : visible(title, List.of(new TraceOrigin.Stretch(some.ref(), new Run.Span(some.first(), some.last()))));
     }
 
-    private Optional<Origin> item(String ref, int index) {
+    private Optional<TraceOrigin> item(String ref, int index) {
         ItemState state = readModelQueries.state(ref, index);
         return state.status().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Origin(
-                        ref + "/" + index, "", List.of(new Origin.Stretch(ref, new Run.Span(index, index)))));
+                : Optional.of(new TraceOrigin(
+                        ref + "/" + index, "", List.of(new TraceOrigin.Stretch(ref, new Run.Span(index, index)))));
     }
 
-    private Optional<Origin> batch(String text) {
+    private Optional<TraceOrigin> batch(String text) {
         if (!BATCH.matcher(text).matches()) {
             return Optional.empty();
         }
-        return readModelQueries.batch(text).map(batch -> new Origin(text, "", List.of(whole(batch))));
+        return readModelQueries.batch(text).map(batch -> new TraceOrigin(text, "", List.of(whole(batch))));
     }
 
-    private static Origin.Stretch whole(CertifiedBatch batch) {
-        return new Origin.Stretch(batch.ref(), new Run.Span(0, batch.count() - 1));
+    private static TraceOrigin.Stretch whole(CertifiedBatch batch) {
+        return new TraceOrigin.Stretch(batch.ref(), new Run.Span(0, batch.count() - 1));
     }
 
-    private Optional<Origin> lot(String text) {
+    private Optional<TraceOrigin> lot(String text) {
         List<String> ids = LOT.matcher(text).matches()
                 ? List.of(text)
                 : lotRepository.labelled(text).stream().map(ProductionLot::id).toList();
 
-        List<Origin.Stretch> items = new ArrayList<>();
+        List<TraceOrigin.Stretch> items = new ArrayList<>();
         List<String> used = new ArrayList<>();
         boolean counted = false;
         for (String id : ids) {
             List<ItemRun> rows = partQueries.itemsOf(id);
-            rows.forEach(
-                    row -> join(items, new Origin.Stretch(row.ref(), row.run().span())));
+            rows.forEach(row ->
+                    join(items, new TraceOrigin.Stretch(row.ref(), row.run().span())));
             boolean flows = !partQueries.flowsOf(id, 1).isEmpty();
             counted |= flows;
             if (flows || !rows.isEmpty()) {
@@ -137,52 +137,52 @@ class TraceStartResolver {
             }
         }
         if (used.size() == 1) {
-            return Optional.of(new Origin(text, used.getFirst(), items));
+            return Optional.of(new TraceOrigin(text, used.getFirst(), items));
         }
         // counted pieces have no names, so a trace can follow only one lot of them
-        items.sort(Comparator.comparing(Origin.Stretch::ref)
+        items.sort(Comparator.comparing(TraceOrigin.Stretch::ref)
                 .thenComparingInt(some -> some.span().first()));
-        return used.isEmpty() || counted ? Optional.empty() : Optional.of(new Origin(text, "", items));
+        return used.isEmpty() || counted ? Optional.empty() : Optional.of(new TraceOrigin(text, "", items));
     }
 
-    private Optional<Origin> recorded(String text) {
-        List<StoredRecord> all = partRepository.numbered(text);
+    private Optional<TraceOrigin> recorded(String text) {
+        List<PartRecordEntry> all = partRepository.numbered(text);
         // a distributor knows the maker's lot only from the records of stand-ins
-        List<StoredRecord> records = Optional.of(supplyShipmentRepository.withoutStandIns(all))
+        List<PartRecordEntry> records = Optional.of(supplyShipmentRepository.withoutStandIns(all))
                 .filter(own -> !own.isEmpty())
                 .orElse(all);
         long lots = records.stream()
                 .map(record -> record.authorParty() + " " + record.productId())
                 .distinct()
                 .count();
-        List<Origin.Stretch> numbered = new ArrayList<>();
+        List<TraceOrigin.Stretch> numbered = new ArrayList<>();
         records.forEach(record ->
-                join(numbered, new Origin.Stretch(record.ref(), new Run.Span(record.first(), record.last()))));
+                join(numbered, new TraceOrigin.Stretch(record.ref(), new Run.Span(record.first(), record.last()))));
         // each query would look through the thousands of records of a lot for changes
         partRepository.detach(records);
         return lots == 1 ? visible(text, numbered) : Optional.empty();
     }
 
-    private Optional<Origin> visible(String title, List<Origin.Stretch> named) {
-        List<Origin.Stretch> items = new ArrayList<>();
-        for (Origin.Stretch some : named) {
+    private Optional<TraceOrigin> visible(String title, List<TraceOrigin.Stretch> named) {
+        List<TraceOrigin.Stretch> items = new ArrayList<>();
+        for (TraceOrigin.Stretch some : named) {
             Run.Span span = some.span();
             Run.within(readModelQueries.runs(some.ref(), span.first(), span.last()), span.first(), span.last()).stream()
                     .filter(run -> !run.state().status().isEmpty())
-                    .forEach(run -> join(items, new Origin.Stretch(some.ref(), run.span())));
+                    .forEach(run -> join(items, new TraceOrigin.Stretch(some.ref(), run.span())));
         }
-        return items.isEmpty() ? Optional.empty() : Optional.of(new Origin(title, "", items));
+        return items.isEmpty() ? Optional.empty() : Optional.of(new TraceOrigin(title, "", items));
     }
 
     /** Joins neighbouring runs to one range, whatever their states. */
-    private static void join(List<Origin.Stretch> items, Origin.Stretch next) {
-        Origin.Stretch last = items.isEmpty() ? null : items.get(items.size() - 1);
+    private static void join(List<TraceOrigin.Stretch> items, TraceOrigin.Stretch next) {
+        TraceOrigin.Stretch last = items.isEmpty() ? null : items.get(items.size() - 1);
         if (last != null
                 && last.ref().equals(next.ref())
                 && last.span().last() + 1 == next.span().first()) {
             items.set(
                     items.size() - 1,
-                    new Origin.Stretch(
+                    new TraceOrigin.Stretch(
                             last.ref(),
                             new Run.Span(last.span().first(), next.span().last())));
         } else {

@@ -47,10 +47,10 @@ public class ChainAvailability {
         return last.found();
     }
 
-    /** Throws {@link ChainUnavailable} while new decisions are refused. It never refuses because of an old answer. */
+    /** Throws {@link ChainUnavailableException} while new decisions are refused. It never refuses because of an old answer. */
     public void mustBeOpen() {
         standstill().flatMap(old -> chain.standstill()).ifPresent(why -> {
-            throw new ChainUnavailable(why);
+            throw new ChainUnavailableException(why);
         });
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * A step with a brand's own values, as its entry commits to it (docs/spec/documents.md). Each value is a document of its own, so that one can be
- * shown without the others. All salts follow from the one in the step's {@link Opening}.
+ * shown without the others. All salts follow from the one in the step's {@link CommitmentOpening}.
  */
 public final class SealedStep {
     private static final String OWN = "x.";
@@ -33,7 +33,7 @@ public final class SealedStep {
                 : Optional.empty();
     }
 
-    public static Optional<SealedStep> of(Opening opening) {
+    public static Optional<SealedStep> of(CommitmentOpening opening) {
         return StepDocument.of(opening).flatMap(step -> of(opening.salt(), step));
     }
 

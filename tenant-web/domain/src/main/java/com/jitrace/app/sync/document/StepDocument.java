@@ -21,7 +21,7 @@ public record StepDocument(String step, Map<String, String> values) {
     }
 
     /** Empty for an opening of anything else. */
-    public static Optional<StepDocument> of(Opening opening) {
+    public static Optional<StepDocument> of(CommitmentOpening opening) {
         return of(CanonicalJson.parse(opening.content().getBytes(StandardCharsets.UTF_8)));
     }
 

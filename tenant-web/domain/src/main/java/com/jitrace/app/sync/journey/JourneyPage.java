@@ -1,9 +1,9 @@
 package com.jitrace.app.sync.journey;
 
-import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.BitSet;
@@ -46,7 +46,7 @@ record JourneyPage(int first, List<ItemEvent> shared, BitSet apart, Map<List<Ite
         return new JourneyPage(first, shared, more, states);
     }
 
-    Optional<KnownJourneys.ItemAtCursor> find(int index, Cursor cursor) {
+    Optional<JourneyCache.ItemAtCursor> find(int index, ReadModelCursor cursor) {
         if (apart.get(index - first)) {
             return Optional.empty();
         }
@@ -54,11 +54,11 @@ record JourneyPage(int first, List<ItemEvent> shared, BitSet apart, Map<List<Ite
                 .filter(step -> step.first() <= index && index <= step.last() && step.height() <= cursor.height())
                 .toList();
         return Optional.ofNullable(states.get(ids(steps)))
-                .map(state -> new KnownJourneys.ItemAtCursor(new ReadModelQueries.StateAtCursor(state, cursor), steps));
+                .map(state -> new JourneyCache.ItemAtCursor(new ReadModelQueries.StateAtCursor(state, cursor), steps));
     }
 
     /** A brand sees each step of its items, so equal steps lead to equal states. */
-    void learn(int index, KnownJourneys.ItemAtCursor item) {
+    void learn(int index, JourneyCache.ItemAtCursor item) {
         if (!apart.get(index - first)) {
             states.put(ids(item.steps()), item.current().state());
         }

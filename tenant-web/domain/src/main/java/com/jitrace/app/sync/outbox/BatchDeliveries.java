@@ -4,8 +4,8 @@ import com.jitrace.app.organisation.background.BackgroundExecutor;
 import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.document.OpeningRepository;
-import com.jitrace.app.sync.outbox.Parcels.Parcel;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
+import com.jitrace.app.sync.outbox.SignedBatchReader.Parcel;
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.chain.entry.Ship;
@@ -41,7 +41,7 @@ class BatchDeliveries {
     private final BackgroundExecutor background;
     private final Clock clock;
     private final KeyRepository keyRepository;
-    private final OpeningRepository openingRepository;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
     private final OutboxRepository outboxRepository;
     private final ItemQueries itemQueries;
     private final UnitRepository unitRepository;
@@ -53,7 +53,7 @@ class BatchDeliveries {
             BackgroundExecutor background,
             Clock clock,
             KeyRepository keyRepository,
-            OpeningRepository openingRepository,
+            CommitmentOpeningRepository commitmentOpeningRepository,
             OutboxRepository outboxRepository,
             ItemQueries itemQueries,
             UnitRepository unitRepository) {
@@ -62,7 +62,7 @@ class BatchDeliveries {
         this.background = background;
         this.clock = clock;
         this.keyRepository = keyRepository;
-        this.openingRepository = openingRepository;
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
         this.outboxRepository = outboxRepository;
         this.itemQueries = itemQueries;
         this.unitRepository = unitRepository;
@@ -83,12 +83,13 @@ class BatchDeliveries {
         return outboxes.computeIfAbsent(from, first -> new ParkedBatches(itemQueries, unitRepository));
     }
 
-    Parcels parcels(OrganisationId from, List<OutboxRepository.Head> open) {
-        return new Parcels(keyRepository, openingRepository, outboxRepository, databases, clock, from, open);
+    SignedBatchReader parcels(OrganisationId from, List<OutboxRepository.Head> open) {
+        return new SignedBatchReader(
+                keyRepository, commitmentOpeningRepository, outboxRepository, databases, clock, from, open);
     }
 
     /** Repeatable. Call it for the batches of an outbox in their order. */
-    Readiness deliver(OrganisationId from, OutboxRepository.Head head, Parcels parcels) {
+    Readiness deliver(OrganisationId from, OutboxRepository.Head head, SignedBatchReader parcels) {
         return parcels.take(head)
                 .map(parcel -> deliverOrPark(from, head, parcel))
                 .orElseGet(Blocked::new);
@@ -96,8 +97,8 @@ class BatchDeliveries {
 
     private Readiness deliverOrPark(OrganisationId from, OutboxRepository.Head head, Parcel parcel) {
         ParkedBatches parked = parkedOf(from);
-        Supplier<Footprint> footprint =
-                () -> databases.readOnly(from, () -> Footprint.of(itemQueries, unitRepository, parcel.statements()));
+        Supplier<StatementFootprint> footprint = () ->
+                databases.readOnly(from, () -> StatementFootprint.of(itemQueries, unitRepository, parcel.statements()));
         RetriedDelivery delivery = new RetriedDelivery(from, head, () -> copy(from, parcel), clock);
         if (!parked.holdUp(footprint)
                 && (!needsDelivery(parcel) || parked.deliver(destination(parcel), delivery, background))) {
@@ -123,7 +124,7 @@ class BatchDeliveries {
     private void copy(OrganisationId from, Parcel parcel) {
         if (!parcel.openings().isEmpty()) {
             databases.inTransaction(parcel.tenant(), () -> {
-                openingRepository.insertMissing(parcel.openings());
+                commitmentOpeningRepository.insertMissing(parcel.openings());
                 return true;
             });
         }

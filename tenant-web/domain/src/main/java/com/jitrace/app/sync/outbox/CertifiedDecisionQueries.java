@@ -60,7 +60,8 @@ public class CertifiedDecisionQueries {
 
     /** Stores a final decision for one statement of the batch, and returns its id. */
     public long add(Certified certified, Statement statement) {
-        long id = new OutboxRow(certified.batch().author(), statement.type(), List.of(statement), "", certified.time())
+        long id = new OutboxMessage(
+                        certified.batch().author(), statement.type(), List.of(statement), "", certified.time())
                 .insert(outboxRepository);
         makeFinal(id, certified, certified.batch().statements().indexOf(statement));
         return id;

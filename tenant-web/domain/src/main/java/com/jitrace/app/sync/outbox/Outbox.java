@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
-import com.jitrace.app.sync.outbox.Gathering.WaitLimits;
+import com.jitrace.app.sync.outbox.OutboxGatheringWindow.WaitLimits;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EntryName;
 import com.jitrace.chain.entry.Statement;
@@ -69,7 +69,7 @@ public class Outbox {
     /**
      * Adds statements that one party signs as one batch; the returned row id identifies the decision. While the network certifies no blocks, only
      * background jobs may add statements, because their decisions were accepted earlier; all other callers get {@link
-     * com.jitrace.app.sync.chainstatus.ChainUnavailable}.
+     * com.jitrace.app.sync.chainstatus.ChainUnavailableException}.
      */
     public long add(
             OrganisationId organisation,
@@ -98,18 +98,20 @@ public class Outbox {
         return store(by.organisation(), rowOf(partyId, subject, by, statements), WaitLimits.UNHURRIED);
     }
 
-    private OutboxRow rowOf(String partyId, String subject, SignedIn by, List<? extends Statement> statements) {
+    private OutboxMessage rowOf(String partyId, String subject, SignedIn by, List<? extends Statement> statements) {
         if (user.origin().isRefusedAtStandstill()) {
             chainAvailability.mustBeOpen();
         }
-        return new OutboxRow(partyId, subject, List.copyOf(statements), by.accountId(), clock.millis());
+        return new OutboxMessage(partyId, subject, List.copyOf(statements), by.accountId(), clock.millis());
     }
 
     /** The same for statements of an item's owner, who has no account: the party only carries them. */
     public long addForOwner(OrganisationId organisation, String partyId, List<Statement> statements) {
         chainAvailability.mustBeOpen();
         return store(
-                organisation, new OutboxRow(partyId, "ownership", statements, "", clock.millis()), WaitLimits.USUAL);
+                organisation,
+                new OutboxMessage(partyId, "ownership", statements, "", clock.millis()),
+                WaitLimits.USUAL);
     }
 
     /** The same for a statement that follows from an earlier decision, such as one that a restore has lost; it waits for the chain. */
@@ -121,17 +123,17 @@ public class Outbox {
     public long addAgain(OrganisationId organisation, String partyId, List<Statement> statements) {
         return store(
                 organisation,
-                new OutboxRow(partyId, statements.getFirst().type(), statements, "", clock.millis()),
+                new OutboxMessage(partyId, statements.getFirst().type(), statements, "", clock.millis()),
                 WaitLimits.USUAL);
     }
 
-    private long store(OrganisationId organisation, OutboxRow row, WaitLimits limits) {
+    private long store(OrganisationId organisation, OutboxMessage row, WaitLimits limits) {
         long id = row.insert(outboxRepository);
         databases.afterCommit(() -> changed.add(new Change(organisation, limits)));
         return id;
     }
 
-    public Optional<OutboxRow> find(OrganisationId organisation, long id) {
+    public Optional<OutboxMessage> find(OrganisationId organisation, long id) {
         return databases.inTransaction(organisation, () -> outboxRepository.find(id));
     }
 
@@ -145,9 +147,9 @@ public class Outbox {
 
     /** The decision, if its statements are certified. */
     public Optional<Certified> certified(long id) {
-        OutboxRow row = outboxRepository.find(id).orElse(null);
+        OutboxMessage row = outboxRepository.find(id).orElse(null);
         String batchId = row == null ? null : row.batchId();
-        return row == null || batchId == null || row.state() != OutboxRow.State.FINAL
+        return row == null || batchId == null || row.state() != OutboxMessage.State.FINAL
                 ? Optional.empty()
                 : Optional.of(
                         new Certified(batchId, row.firstEntry(), row.partyId(), StatementText.read(row.statements())));
@@ -161,7 +163,7 @@ public class Outbox {
     public record Refused(String detail, List<Statement> statements) {}
 
     /** The organisation's decisions, newest first. */
-    public List<OutboxRow> newest(OrganisationId organisation, int rowsMax) {
+    public List<OutboxMessage> newest(OrganisationId organisation, int rowsMax) {
         return databases.inTransaction(organisation, () -> outboxRepository.newest(Math.min(rowsMax, PAGE_ROWS_MAX)));
     }
 

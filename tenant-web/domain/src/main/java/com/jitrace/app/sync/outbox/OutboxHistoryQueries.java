@@ -20,12 +20,13 @@ public class OutboxHistoryQueries {
     }
 
     /** The rows with a smaller id that are in one of these states, newest first. */
-    public List<OutboxRow> before(OrganisationId organisation, long id, List<OutboxRow.State> states, int rowsMax) {
+    public List<OutboxMessage> before(
+            OrganisationId organisation, long id, List<OutboxMessage.State> states, int rowsMax) {
         return databases.inTransaction(
                 organisation,
                 () -> session.createQuery(
-                                "from OutboxRow r where r.id < :id and r.state in (:states) order by r.id desc",
-                                OutboxRow.class)
+                                "from OutboxMessage r where r.id < :id and r.state in (:states) order by r.id desc",
+                                OutboxMessage.class)
                         .setParameter("id", id)
                         .setParameterList("states", states)
                         .setMaxResults(rowsMax)

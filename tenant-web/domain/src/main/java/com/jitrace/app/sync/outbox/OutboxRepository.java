@@ -191,7 +191,7 @@ public class OutboxRepository {
                         stillOpen(batches),
                         batches.getFirst().id(),
                         bytesOfOthersMax)
-                .list(session, row -> BatchBytes.read(row.getBytes("signed_batch")));
+                .list(session, row -> SignedBatchCodec.read(row.getBytes("signed_batch")));
     }
 
     private static Sql stillOpen(List<Head> batches) {
@@ -215,7 +215,7 @@ public class OutboxRepository {
                         now,
                         Sql.joined(" ", places),
                         decisions.getFirst().id(),
-                        BatchBytes.write(batch),
+                        SignedBatchCodec.write(batch),
                         decisions.stream().map(Decision::id).toList())
                 .execute(session);
     }
@@ -282,8 +282,8 @@ public class OutboxRepository {
     }
 
     /** Changes of the key first, so that a long list cannot hide a veto; then the oldest. */
-    public List<HeldDecisions.HeldDecision> firstHeld(int rowsMax) {
-        return readHeld(Sql.of("ORDER BY subject IN (?) DESC, id LIMIT ?", HeldDecisions.KEY_CHANGES, rowsMax));
+    public List<HeldDecisionService.HeldDecision> firstHeld(int rowsMax) {
+        return readHeld(Sql.of("ORDER BY subject IN (?) DESC, id LIMIT ?", HeldDecisionService.KEY_CHANGES, rowsMax));
     }
 
     public long countHeld() {
@@ -297,7 +297,7 @@ public class OutboxRepository {
     }
 
     /** Empty unless it is held. */
-    public Optional<HeldDecisions.HeldDecision> lockHeld(long id) {
+    public Optional<HeldDecisionService.HeldDecision> lockHeld(long id) {
         return readHeld(Sql.of("AND id = ? FOR UPDATE", id)).stream().findFirst();
     }
 
@@ -309,24 +309,24 @@ public class OutboxRepository {
     }
 
     /** One that is no longer stored was certified long ago. */
-    public OutboxRow.State state(long id) {
-        return Optional.ofNullable(session.find(OutboxRow.class, id))
-                .map(OutboxRow::state)
-                .orElse(OutboxRow.State.FINAL);
+    public OutboxMessage.State state(long id) {
+        return Optional.ofNullable(session.find(OutboxMessage.class, id))
+                .map(OutboxMessage::state)
+                .orElse(OutboxMessage.State.FINAL);
     }
 
     /** The decision, if the chain refused it. */
     public Optional<Outbox.Refused> refused(long id) {
-        return Optional.ofNullable(session.find(OutboxRow.class, id))
-                .filter(row -> row.state() == OutboxRow.State.REFUSED)
+        return Optional.ofNullable(session.find(OutboxMessage.class, id))
+                .filter(row -> row.state() == OutboxMessage.State.REFUSED)
                 .map(row -> new Outbox.Refused(row.detail(), StatementText.read(row.statements())));
     }
 
     /** The statements of these decisions, by their id. */
     public Map<Long, List<Statement>> statements(List<Long> ids) {
-        return session.findMultiple(OutboxRow.class, ids).stream()
+        return session.findMultiple(OutboxMessage.class, ids).stream()
                 .filter(Objects::nonNull)
-                .collect(Collectors.toMap(OutboxRow::id, row -> StatementText.read(row.statements())));
+                .collect(Collectors.toMap(OutboxMessage::id, row -> StatementText.read(row.statements())));
     }
 
     /** The packings that are not certified yet. */
@@ -341,11 +341,11 @@ public class OutboxRepository {
     }
 
     /** Stores them and returns their ids, without the cost of entities. */
-    List<Long> insertAll(List<OutboxRow> rows) {
+    List<Long> insertAll(List<OutboxMessage> rows) {
         return Sql.insertedIds(
                 session,
                 "INSERT INTO outbox (party_id, subject, statements, state, sold_ref, sold_first, sold_last, open_item, created_by, created_at, changed_at)",
-                rows.stream().map(OutboxRow::columns).toList());
+                rows.stream().map(OutboxMessage::columns).toList());
     }
 
     Lease lockLease() {
@@ -354,8 +354,8 @@ public class OutboxRepository {
                 .lease();
     }
 
-    public Optional<OutboxRow> find(long id) {
-        return Optional.ofNullable(session.find(OutboxRow.class, id));
+    public Optional<OutboxMessage> find(long id) {
+        return Optional.ofNullable(session.find(OutboxMessage.class, id));
     }
 
     void hold(long id, List<Statement> unsigned, long now) {
@@ -375,7 +375,7 @@ public class OutboxRepository {
     void decline(long id, long now) {
         Sql.of(
                         "UPDATE outbox SET state = 'REFUSED', reason = ?, changed_at = ? WHERE id = ?",
-                        HeldDecisions.DECLINED,
+                        HeldDecisionService.DECLINED,
                         now,
                         id)
                 .execute(session);
@@ -389,23 +389,23 @@ public class OutboxRepository {
                 > 0;
     }
 
-    List<HeldDecisions.HeldDecision> lockHeldOfSubjects(List<String> subjects) {
+    List<HeldDecisionService.HeldDecision> lockHeldOfSubjects(List<String> subjects) {
         return readHeld(Sql.of("AND subject IN (?) FOR UPDATE", subjects));
     }
 
-    List<OutboxRow> newest(int rowsMax) {
-        return session.createQuery("from OutboxRow r order by r.id desc", OutboxRow.class)
+    List<OutboxMessage> newest(int rowsMax) {
+        return session.createQuery("from OutboxMessage r order by r.id desc", OutboxMessage.class)
                 .setMaxResults(rowsMax)
                 .list();
     }
 
-    private List<HeldDecisions.HeldDecision> readHeld(Sql rest) {
+    private List<HeldDecisionService.HeldDecision> readHeld(Sql rest) {
         return Sql.of(
                         "SELECT id, party_id, subject, statements, created_by, created_at FROM outbox WHERE state = 'HELD' ?",
                         rest)
                 .list(
                         session,
-                        row -> new HeldDecisions.HeldDecision(
+                        row -> new HeldDecisionService.HeldDecision(
                                 row.getLong("id"),
                                 row.getString("party_id"),
                                 row.getString("subject"),

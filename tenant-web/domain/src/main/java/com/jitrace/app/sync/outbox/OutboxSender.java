@@ -20,8 +20,8 @@ public class OutboxSender {
     private static final int OTHER_THAN_SALES_PER_ROUND = 200;
 
     private final Databases databases;
-    private final SigningBatches signing;
-    private final SubmittingBatches submitting;
+    private final OutboxSigner outboxSigner;
+    private final BatchSubmitter batchSubmitter;
     private final BatchDeliveries deliveries;
     private final Clock clock;
     private final SendLease turn;
@@ -33,15 +33,15 @@ public class OutboxSender {
     @Inject
     OutboxSender(
             Databases databases,
-            SigningBatches signing,
-            SubmittingBatches submitting,
+            OutboxSigner outboxSigner,
+            BatchSubmitter batchSubmitter,
             BatchDeliveries deliveries,
             WebNode node,
             Clock clock,
             OutboxRepository outboxRepository) {
         this.databases = databases;
-        this.signing = signing;
-        this.submitting = submitting;
+        this.outboxSigner = outboxSigner;
+        this.batchSubmitter = batchSubmitter;
         this.deliveries = deliveries;
         this.clock = clock;
         this.turn = new SendLease(outboxRepository, databases, node, clock);
@@ -65,7 +65,8 @@ public class OutboxSender {
         waitingSince.put(organisation, parked.values().stream().reduce(oldest, Math::min));
         if (turn.take(organisation)) {
             List<Long> unsigned = unsigned(open);
-            submitting.submit(organisation, unsigned.isEmpty() ? open : sign(organisation, unsigned, parked.keySet()));
+            batchSubmitter.submit(
+                    organisation, unsigned.isEmpty() ? open : sign(organisation, unsigned, parked.keySet()));
         }
         return true;
     }
@@ -84,7 +85,7 @@ public class OutboxSender {
     private List<OutboxRepository.Head> sign(OrganisationId organisation, List<Long> unsigned, Set<Long> parked) {
         return databases.inTransaction(organisation, () -> {
             if (turn.stillOurs()) {
-                signing.signTogether(organisation, outboxRepository.unsigned(unsigned));
+                outboxSigner.signTogether(organisation, outboxRepository.unsigned(unsigned));
             }
             return outboxRepository.heads(parked, ROWS_PER_ROUND);
         });

@@ -1,9 +1,9 @@
 package com.jitrace.app.sync.outbox;
 
-import com.jitrace.app.organisation.event.Subscriber;
-import com.jitrace.app.organisation.notification.Addressees;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 
@@ -11,11 +11,11 @@ import jakarta.enterprise.inject.Produces;
 @ApplicationScoped
 class RefusalNotifications {
     @Produces
-    Subscriber notifier(Notifying notifying) {
-        return new Notifier("refusal-notifications", notifying)
+    DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("refusal-notifications", notificationCreator)
                 .on(SubmissionRefused.TYPE, SubmissionRefused.class, (organisation, refused) -> {
-                    String kind = refused.reason().equals(HeldDecisions.DECLINED) ? "ownkey.declined" : "refused";
-                    return Addressees.person(refused.decidedBy())
+                    String kind = refused.reason().equals(HeldDecisionService.DECLINED) ? "ownkey.declined" : "refused";
+                    return NotificationRecipients.person(refused.decidedBy())
                             .get(kind, refused.subject(), "/console/home.xhtml")
                             .onlyIf(!refused.decidedBy().isEmpty());
                 });

@@ -5,9 +5,9 @@
  * <h2>From a request to the chain</h2>
  *
  * <ol>
- *   <li>A page or REST resource calls one use case. Movements of goods go to {@code RecordingMovements} as steps.
+ *   <li>A page or REST resource calls one use case. Movements of goods go to {@code MovementService} as steps.
  *   <li>In one transaction, the use case writes its result to the organisation's database and queues statements for
- *       the chain in the <strong>outbox</strong>. {@code Documents} and {@code Commitments} store the data that the
+ *       the chain in the <strong>outbox</strong>. {@code Documents} and {@code CommitmentFactory} store the data that the
  *       statements refer to only by hash.
  *   <li>A sender signs the statements as a batch and submits it to the chain's gateway. Decisions are collected for 50
  *       ms, or up to 300 ms under load, so that they share blocks; those of a busy gate for up to a second. Sales also
@@ -35,7 +35,7 @@
  * ones. It retries the copy after pauses that double from 1 to 30 seconds.
  *
  * <p>A later batch is parked too if it moves the same goods or goods in the same unit, or if it names something that a
- * parked batch creates, such as a lot ({@code Footprint}). Recalls and revocations move no goods, so they pass. The
+ * parked batch creates, such as a lot ({@code StatementFootprint}). Recalls and revocations move no goods, so they pass. The
  * chain judges a parked batch when it arrives: a sale that a recall has overtaken is refused. If 5,000 batches of one
  * organisation are parked, all later ones wait.
  */

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.projection;
 
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -18,7 +18,7 @@ import java.util.Set;
 class BlockProjection {
     private final ReadModelQueries readModelQueries;
     private final Outbox outbox;
-    private final Events events;
+    private final EventPublisher eventPublisher;
 
     private final QueryCache cache;
     private final PartnershipRepository partnershipRepository;
@@ -28,14 +28,14 @@ class BlockProjection {
     BlockProjection(
             ReadModelQueries readModelQueries,
             Outbox outbox,
-            Events events,
+            EventPublisher eventPublisher,
             QueryCache cache,
             PartnershipRepository partnershipRepository,
             BlockWriter.Factory blockWriterFactory) {
         this.cache = cache;
         this.readModelQueries = readModelQueries;
         this.outbox = outbox;
-        this.events = events;
+        this.eventPublisher = eventPublisher;
 
         this.partnershipRepository = partnershipRepository;
         this.blockWriterFactory = blockWriterFactory;
@@ -56,10 +56,10 @@ class BlockProjection {
         boolean onlyGoods = blocks.stream()
                 .flatMap(block -> block.entries().stream())
                 .allMatch(line -> line.statement() instanceof Event);
-        Visibility slice =
-                new Visibility(parties.own(), parties.brands(), onlyGoods ? Set.of() : partnershipRepository.ids());
+        ChainVisibility slice = new ChainVisibility(
+                parties.own(), parties.brands(), onlyGoods ? Set.of() : partnershipRepository.ids());
         for (BlockPart block : blocks) {
-            events.publishBlock(
+            eventPublisher.publishBlock(
                     block.height(),
                     blockWriterFactory.create(readModelQueries, slice, block).write());
             List<String> ours = block.entries().stream()

@@ -7,9 +7,9 @@ import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
 import com.jitrace.app.sync.readmodel.CertifiedParty;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
-import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.Run;
 import com.jitrace.app.sync.readmodel.UnitRepository;
@@ -61,9 +61,9 @@ final class BlockWriter {
 
     private final ReadModelQueries readModelQueries;
 
-    private final Visibility slice;
+    private final ChainVisibility slice;
     private final BlockPart block;
-    private final BlockRows rows;
+    private final BlockChanges rows;
 
     private final ProjectionRepository projectionRepository;
     private final CertifiedOwnKey certifiedOwnKey;
@@ -71,13 +71,13 @@ final class BlockWriter {
     private final UnitRepository unitRepository;
 
     BlockWriter(
-            BlockRows.Factory blockRowsFactory,
+            BlockChanges.Factory blockRowsFactory,
             ProjectionRepository projectionRepository,
             CertifiedOwnKey certifiedOwnKey,
             PartQueries partQueries,
             UnitRepository unitRepository,
             ReadModelQueries readModelQueries,
-            Visibility slice,
+            ChainVisibility slice,
             BlockPart block) {
         this.projectionRepository = projectionRepository;
         this.certifiedOwnKey = certifiedOwnKey;
@@ -103,7 +103,7 @@ final class BlockWriter {
         }
         rows.flush();
         rows.sums().write(block.time());
-        Cursor cursor = readModelQueries.cursor();
+        ReadModelCursor cursor = readModelQueries.cursor();
         cursor.moveTo(block.height(), block.time());
         if (rows.hasCopiedRecall()
                 || block.entries().stream()
@@ -146,23 +146,24 @@ final class BlockWriter {
     private Optional<EntryCertified> write(EntryPosition line) {
         PackingList list = block.packingLists().get(line.leaf());
         if (list != null && line.statement() instanceof Ship ship) {
-            new PackingListWriter(rows)
+            new PackingListProjector(rows)
                     .write(projectionRepository, list, ship.from().orElse(line.author()));
         }
-        Journal journal = new Journal(projectionRepository, unitRepository, rows, slice, line);
+        StatementProjector journal = new StatementProjector(projectionRepository, unitRepository, rows, slice, line);
         write(line.statement(), journal);
         return journal.seen().event(line.statement(), line, slice);
     }
 
-    private void write(Statement statement, Journal journal) {
+    private void write(Statement statement, StatementProjector journal) {
         switch (statement) {
             case Governed governed -> writeGoverned(governed, journal);
             case Declaration declaration -> writeDeclaration(declaration, journal);
             case Movement movement ->
                 new MovementWriter(journal, new CorrectionWriter(readModelQueries, journal)).write(movement);
-            case Packing packing -> new PackingWriter(projectionRepository, journal, rows).write(packing);
+            case Packing packing -> new PackingProjector(projectionRepository, journal, rows).write(packing);
             case Building building ->
-                new BuildingWriter(projectionRepository, partQueries, readModelQueries, slice, journal).write(building);
+                new AssemblyProjector(projectionRepository, partQueries, readModelQueries, slice, journal)
+                        .write(building);
             case Stock stock -> new StockWriter(projectionRepository, partQueries, slice, journal).write(stock);
             case Ownership ownership -> new OwnershipWriter(journal).write(ownership);
             case Recalling recalling -> writeRecalling(recalling, journal);
@@ -170,7 +171,7 @@ final class BlockWriter {
         }
     }
 
-    private void writeGoverned(Governed governed, Journal journal) {
+    private void writeGoverned(Governed governed, StatementProjector journal) {
         String author = journal.line().author();
         switch (governed) {
             case Party party -> {
@@ -192,9 +193,9 @@ final class BlockWriter {
         }
     }
 
-    private void writeDeclaration(Declaration declaration, Journal journal) {
+    private void writeDeclaration(Declaration declaration, StatementProjector journal) {
         EntryPosition line = journal.line();
-        SeenOfEntry seen = journal.seen();
+        VisibleEntryCollector seen = journal.seen();
         switch (declaration) {
             case Product product -> {
                 seen.about(product.product());
@@ -236,7 +237,7 @@ final class BlockWriter {
         // keys, operators, validators, notes and evidence have no table in the read model
     }
 
-    private void writeRevocation(Revoke revoke, SeenOfEntry seen) {
+    private void writeRevocation(Revoke revoke, VisibleEntryCollector seen) {
         CertifiedAuthorisation known =
                 projectionRepository.findAuthorisation(revoke.auth()).orElse(null);
         if (known != null) {
@@ -248,7 +249,7 @@ final class BlockWriter {
     }
 
     /** A partner of the second tier knows only the id of the authorisation above its own. */
-    private void revokeBelow(String parent, SeenOfEntry seen) {
+    private void revokeBelow(String parent, VisibleEntryCollector seen) {
         for (CertifiedAuthorisation below : projectionRepository.authorisationsBelow(parent)) {
             below.revoke(block.time());
             seen.concerned();
@@ -257,7 +258,7 @@ final class BlockWriter {
         }
     }
 
-    private void writeRecalling(Recalling recalling, Journal journal) {
+    private void writeRecalling(Recalling recalling, StatementProjector journal) {
         if (slice.brands().contains(journal.line().author())) {
             journal.seen().concerned();
             RecallWriter recalls = new RecallWriter(projectionRepository, readModelQueries, journal);
@@ -358,7 +359,7 @@ final class BlockWriter {
     /** Holds what each {@link BlockWriter} needs, so that its callers do not. */
     @Dependent
     static class Factory {
-        private final BlockRows.Factory blockRowsFactory;
+        private final BlockChanges.Factory blockRowsFactory;
         private final ProjectionRepository projectionRepository;
         private final CertifiedOwnKey certifiedOwnKey;
         private final PartQueries partQueries;
@@ -366,7 +367,7 @@ final class BlockWriter {
 
         @Inject
         Factory(
-                BlockRows.Factory blockRowsFactory,
+                BlockChanges.Factory blockRowsFactory,
                 ProjectionRepository projectionRepository,
                 CertifiedOwnKey certifiedOwnKey,
                 PartQueries partQueries,
@@ -378,7 +379,7 @@ final class BlockWriter {
             this.unitRepository = unitRepository;
         }
 
-        BlockWriter create(ReadModelQueries readModelQueries, Visibility slice, BlockPart block) {
+        BlockWriter create(ReadModelQueries readModelQueries, ChainVisibility slice, BlockPart block) {
             return new BlockWriter(
                     blockRowsFactory,
                     projectionRepository,

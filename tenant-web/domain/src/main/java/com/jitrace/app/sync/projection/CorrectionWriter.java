@@ -18,15 +18,15 @@ import java.util.Optional;
 final class CorrectionWriter {
     private final ReadModelQueries readModelQueries;
 
-    private final Journal journal;
+    private final StatementProjector journal;
 
-    CorrectionWriter(ReadModelQueries readModelQueries, Journal journal) {
+    CorrectionWriter(ReadModelQueries readModelQueries, StatementProjector journal) {
         this.readModelQueries = readModelQueries;
 
         this.journal = journal;
     }
 
-    void items(Correct correct, Journal.Step step, String ref, Run.Span span) {
+    void items(Correct correct, StatementProjector.Step step, String ref, Run.Span span) {
         List<ItemEvent> corrected = readModelQueries.stepsOf(correct.entry().toString()).stream()
                 .filter(event -> event.viaUnit().isEmpty() && event.ref().equals(ref))
                 .toList();
@@ -40,7 +40,7 @@ final class CorrectionWriter {
         rest.forEach(remarked -> journal.items(step, "", ref, List.of(remarked), state -> state));
     }
 
-    void unit(Correct correct, Journal.Step step, PackedUnit unit) {
+    void unit(Correct correct, StatementProjector.Step step, PackedUnit unit) {
         Optional<UnitEvent> corrected = journal.units().journey(unit.id()).stream()
                 .filter(event -> event.entry().equals(correct.entry().toString()))
                 .filter(event -> unit.lastLeaf() == event.leafIndex())
@@ -59,7 +59,7 @@ final class CorrectionWriter {
     }
 
     /** Restores only status and custody of the items in a unit: the corrected entry moved the unit and did not name its items. */
-    private void restore(Journal.Step step, PackedUnit unit, String ref, Run run, List<ItemEvent> steps) {
+    private void restore(StatementProjector.Step step, PackedUnit unit, String ref, Run run, List<ItemEvent> steps) {
         List<Run.Span> rest = new ArrayList<>(List.of(run.span()));
         for (ItemEvent event : steps) {
             Optional<Run.Span> both = event.ref().equals(ref)

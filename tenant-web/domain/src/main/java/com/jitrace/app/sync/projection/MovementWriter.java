@@ -22,10 +22,10 @@ import java.util.List;
 
 /** Writes movements of items that are named one by one, or of a unit with its contents. */
 final class MovementWriter {
-    private final Journal journal;
+    private final StatementProjector journal;
     private final CorrectionWriter corrections;
 
-    MovementWriter(Journal journal, CorrectionWriter corrections) {
+    MovementWriter(StatementProjector journal, CorrectionWriter corrections) {
         this.journal = journal;
         this.corrections = corrections;
     }
@@ -34,7 +34,8 @@ final class MovementWriter {
         String to = movement instanceof Ship ship ? ship.to() : "";
         journal.seen().addressedTo(to);
         String from = movement instanceof Ship ship ? ship.from().orElse("") : "";
-        Journal.Step step = new Journal.Step(movement.type(), from, to, "", "", movement.details());
+        StatementProjector.Step step =
+                new StatementProjector.Step(movement.type(), from, to, "", "", movement.details());
         if (movement.goods() instanceof Goods.OfUnit goods) {
             // a party that had the items before they were packed may hear of the entry without knowing the unit
             journal.units().find(goods.unit()).ifPresent(unit -> {
@@ -56,7 +57,7 @@ final class MovementWriter {
         }
     }
 
-    private void move(Movement movement, Journal.Step step, PackedUnit unit) {
+    private void move(Movement movement, StatementProjector.Step step, PackedUnit unit) {
         journal.unit(step, unit);
         String author = journal.line().author();
         if (movement instanceof Ship ship) {
@@ -76,7 +77,7 @@ final class MovementWriter {
     }
 
     /** The state after a movement. The validators have checked it already. A movement that names a packed item takes it out of its unit. */
-    private ItemState after(Movement movement, Journal.Step step, ItemState state) {
+    private ItemState after(Movement movement, StatementProjector.Step step, ItemState state) {
         String author = journal.line().author();
         return switch (movement) {
             case Release release ->
@@ -111,7 +112,7 @@ final class MovementWriter {
                 && !journal.isOwn(ship.to());
     }
 
-    private static ItemState released(ItemState state, String author, Journal.Step step) {
+    private static ItemState released(ItemState state, String author, StatementProjector.Step step) {
         return state.withStatus(ItemState.RELEASED).withCustodian(author).withPlace(step.region());
     }
 }

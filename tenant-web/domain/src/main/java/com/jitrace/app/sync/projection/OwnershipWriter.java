@@ -18,16 +18,16 @@ import java.util.List;
 
 /** Writes entries about an item's owner. A claim counts as a sale if no shop recorded one, until it is voided. */
 final class OwnershipWriter {
-    private final Journal journal;
+    private final StatementProjector journal;
 
-    OwnershipWriter(Journal journal) {
+    OwnershipWriter(StatementProjector journal) {
         this.journal = journal;
     }
 
     void write(Ownership ownership) {
         ItemName item = ownership.item();
         journal.items(
-                new Journal.Step(ownership.type(), "", "", "", key(ownership), Details.none()),
+                new StatementProjector.Step(ownership.type(), "", "", "", key(ownership), Details.none()),
                 "",
                 item.batch(),
                 List.of(new Run.Span(item.index(), item.index())),

@@ -2,7 +2,7 @@ package com.jitrace.app.sync.projection;
 
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.readmodel.Cursor;
+import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,7 +21,7 @@ public class ProjectionProgress {
      */
     public record Progress(Block routed, long dueHeight) {
         /** The block as of which the read model with this cursor is complete; read the cursor after this value. */
-        public Block completeAt(Cursor cursor) {
+        public Block completeAt(ReadModelCursor cursor) {
             return cursor.height() >= dueHeight && routed.height() > cursor.height()
                     ? routed
                     : new Block(cursor.height(), cursor.blockTime());

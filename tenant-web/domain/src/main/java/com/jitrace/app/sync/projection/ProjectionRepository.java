@@ -8,11 +8,11 @@ import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CertifiedParty;
 import com.jitrace.app.sync.readmodel.CertifiedProduct;
 import com.jitrace.app.sync.readmodel.CountedStock;
-import com.jitrace.app.sync.readmodel.Cursor;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import com.jitrace.app.sync.readmodel.PackedUnit;
 import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.RecallFlag;
 import com.jitrace.app.sync.readmodel.RunRepository;
 import com.jitrace.app.sync.readmodel.StockEvent;
@@ -193,7 +193,7 @@ public class ProjectionRepository {
     }
 
     void insertCursor() {
-        Sql.of("INSERT INTO rm_cursor (id, height, block_time) VALUES (?, 0, 0)", Cursor.ONLY)
+        Sql.of("INSERT INTO rm_cursor (id, height, block_time) VALUES (?, 0, 0)", ReadModelCursor.ONLY)
                 .execute(session);
     }
 

@@ -18,24 +18,24 @@ import java.util.logging.Logger;
 public class Projector {
     private static final Logger LOG = Logger.getLogger(Projector.class.getName());
 
-    private final RoutingBlocks routing;
+    private final BlockRoutingService blockRoutingService;
     private final BackgroundExecutor background;
     private final ReadModelFollower follower;
     private final ProjectionBarrier barrier;
     private final Set<OrganisationId> behind = ConcurrentHashMap.newKeySet();
     private final OrganisationQueue due = new OrganisationQueue(1);
     private final ReentrantLock catchingUp = new ReentrantLock();
-    private final RebuildingReadModels rebuilding;
+    private final ReadModelRebuildTask readModelRebuildTask;
 
     @Inject
     Projector(
-            RoutingBlocks routing,
+            BlockRoutingService blockRoutingService,
             BackgroundExecutor background,
             ReadModelFollower follower,
             ProjectionBarrier barrier,
-            RebuildingReadModels rebuilding) {
-        this.rebuilding = rebuilding;
-        this.routing = routing;
+            ReadModelRebuildTask readModelRebuildTask) {
+        this.readModelRebuildTask = readModelRebuildTask;
+        this.blockRoutingService = blockRoutingService;
         this.background = background;
         this.follower = follower;
         this.barrier = barrier;
@@ -43,7 +43,7 @@ public class Projector {
 
     /** Routes the new blocks. The read models that they concern have to {@link #followNext} then, except those that stay {@link #behind}. */
     void announce() {
-        routing.route(organisation -> {
+        blockRoutingService.route(organisation -> {
             if (!behind.contains(organisation)) {
                 due.add(organisation);
             }
@@ -126,7 +126,7 @@ public class Projector {
     /** Replaces the organisation's read model by one that is projected again from the blocks that concern it; returns the digest of its rows. */
     public String rebuild(OrganisationId organisation) {
         announce();
-        String digest = rebuilding.rebuild(organisation);
+        String digest = readModelRebuildTask.rebuild(organisation);
         follow(organisation, false);
         return digest;
     }

@@ -5,7 +5,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockAudienceRepository;
 import com.jitrace.app.sync.routing.BlockPart;
-import com.jitrace.app.sync.routing.ParsedBlocks;
+import com.jitrace.app.sync.routing.ParsedBlockCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ class ReadModelFollower {
     /** @param more whether further blocks may wait */
     record Due(BlockAudienceRepository.Parties parties, List<BlockPart> blocks, boolean more) {}
 
-    private final ParsedBlocks blocks;
+    private final ParsedBlockCache parsedBlockCache;
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final BlockProjection projection;
@@ -39,12 +39,12 @@ class ReadModelFollower {
 
     @Inject
     ReadModelFollower(
-            ParsedBlocks blocks,
+            ParsedBlockCache parsedBlockCache,
             Databases databases,
             ReadModelQueries readModelQueries,
             BlockProjection projection,
             BlockAudienceRepository blockAudienceRepository) {
-        this.blocks = blocks;
+        this.parsedBlockCache = parsedBlockCache;
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.projection = projection;
@@ -98,9 +98,9 @@ class ReadModelFollower {
         // another node may have routed blocks that this one does not have yet
         for (Map.Entry<Long, BitSet> block : blockAudienceRepository
                 .after(parties, after, BlockLimit.BLOCKS_MAX)
-                .headMap(blocks.head().height(), true)
+                .headMap(parsedBlockCache.head().height(), true)
                 .entrySet()) {
-            parts.add(blockAudienceRepository.part(blocks.at(block.getKey()), block.getValue(), parties));
+            parts.add(blockAudienceRepository.part(parsedBlockCache.at(block.getKey()), block.getValue(), parties));
             limit.count(parts.getLast());
             if (limit.isReached()) {
                 break;

@@ -16,10 +16,11 @@ import java.util.List;
 final class RecallWriter {
     private final ReadModelQueries readModelQueries;
 
-    private final Journal journal;
+    private final StatementProjector journal;
     private final ProjectionRepository projectionRepository;
 
-    RecallWriter(ProjectionRepository projectionRepository, ReadModelQueries readModelQueries, Journal journal) {
+    RecallWriter(
+            ProjectionRepository projectionRepository, ReadModelQueries readModelQueries, StatementProjector journal) {
         this.projectionRepository = projectionRepository;
         this.readModelQueries = readModelQueries;
 
@@ -59,7 +60,7 @@ final class RecallWriter {
         if (scope instanceof Scope.OfUnit unit) {
             journal.units()
                     .find(unit.unit())
-                    .ifPresent(found -> journal.unit(Journal.Step.of(act, Details.none()), found));
+                    .ifPresent(found -> journal.unit(StatementProjector.Step.of(act, Details.none()), found));
         }
     }
 

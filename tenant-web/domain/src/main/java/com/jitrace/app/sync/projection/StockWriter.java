@@ -12,12 +12,16 @@ import com.jitrace.chain.entry.Stock;
  */
 final class StockWriter {
 
-    private final Visibility slice;
-    private final Journal journal;
+    private final ChainVisibility slice;
+    private final StatementProjector journal;
     private final PartQueries genealogy;
     private final ProjectionRepository projectionRepository;
 
-    StockWriter(ProjectionRepository projectionRepository, PartQueries partQueries, Visibility slice, Journal journal) {
+    StockWriter(
+            ProjectionRepository projectionRepository,
+            PartQueries partQueries,
+            ChainVisibility slice,
+            StatementProjector journal) {
         this.projectionRepository = projectionRepository;
 
         this.slice = slice;
@@ -32,11 +36,11 @@ final class StockWriter {
             case OUT -> new StockEvent.Flow(author, "", stock.qty());
             case OVER -> new StockEvent.Flow(author, stock.to().orElseThrow(), stock.qty());
         };
-        write(stock.lot(), Journal.Step.of(stock.type(), stock.details()), flow, false);
+        write(stock.lot(), StatementProjector.Step.of(stock.type(), stock.details()), flow, false);
     }
 
     /** @param told whether this organisation may see the entry for another reason */
-    void write(String lot, Journal.Step step, StockEvent.Flow flow, boolean told) {
+    void write(String lot, StatementProjector.Step step, StockEvent.Flow flow, boolean told) {
         boolean ownLot = genealogy.lot(lot).isPresent();
         boolean from = keeps(ownLot, flow.from());
         boolean to = keeps(ownLot, flow.to());

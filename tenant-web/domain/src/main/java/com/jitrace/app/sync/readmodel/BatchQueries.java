@@ -77,7 +77,7 @@ public class BatchQueries {
     }
 
     List<String> recallTargets() {
-        return Sql.of("SELECT DISTINCT IF(scope = ?, scope, target) FROM rm_recall", KnownRecalls.SOME_UNIT)
+        return Sql.of("SELECT DISTINCT IF(scope = ?, scope, target) FROM rm_recall", RecallCache.SOME_UNIT)
                 .texts(session);
     }
 

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -85,7 +85,7 @@ public class CertifiedAuthorisation {
 
     /** ISO 3166-2 regions or ISO 3166-1 countries, or "*". */
     public List<String> regions() {
-        return acts.contains("authorise") ? Areas.withoutParts(regionsOnChain()) : regionsOnChain();
+        return acts.contains("authorise") ? AreaHierarchy.withoutParts(regionsOnChain()) : regionsOnChain();
     }
 
     private List<String> regionsOnChain() {

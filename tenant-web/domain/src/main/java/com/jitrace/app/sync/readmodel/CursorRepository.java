@@ -16,11 +16,11 @@ public class CursorRepository {
         this.session = session;
     }
 
-    public Cursor find() {
-        return Sql.of("SELECT height, block_time, rights_height FROM rm_cursor WHERE id = ?", Cursor.ONLY)
+    public ReadModelCursor find() {
+        return Sql.of("SELECT height, block_time, rights_height FROM rm_cursor WHERE id = ?", ReadModelCursor.ONLY)
                 .list(
                         session,
-                        row -> new Cursor(
+                        row -> new ReadModelCursor(
                                 row.getLong("height"), row.getLong("block_time"), row.getLong("rights_height")))
                 .getFirst();
     }

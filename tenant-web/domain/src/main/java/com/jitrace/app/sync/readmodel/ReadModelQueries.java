@@ -54,13 +54,14 @@ public class ReadModelQueries {
         this.runTableRepository = runTableRepository;
     }
 
-    public Cursor cursor() {
-        return session.find(Cursor.class, Cursor.ONLY);
+    public ReadModelCursor cursor() {
+        return session.find(ReadModelCursor.class, ReadModelCursor.ONLY);
     }
 
     /** The cursor, locked for the caller that moves it: another web node that projects into this database waits until the transaction ends. */
-    public Cursor cursorToMove() {
-        return RowLocks.lock(session, Cursor.class, Cursor.ONLY).orElseThrow();
+    public ReadModelCursor cursorToMove() {
+        return RowLocks.lock(session, ReadModelCursor.class, ReadModelCursor.ONLY)
+                .orElseThrow();
     }
 
     public Optional<CertifiedParty> party(String id) {
@@ -233,7 +234,7 @@ public class ReadModelQueries {
     }
 
     /** An item's state, and the cursor at which it has it. */
-    public record StateAtCursor(ItemState state, Cursor cursor) {}
+    public record StateAtCursor(ItemState state, ReadModelCursor cursor) {}
 
     /** Reads both by one statement, so that they agree also outside a transaction. */
     public StateAtCursor stateAtCursor(String ref, int index) {
@@ -244,7 +245,7 @@ public class ReadModelQueries {
                         ref,
                         ref,
                         index,
-                        Cursor.ONLY)
+                        ReadModelCursor.ONLY)
                 .list(
                         session,
                         row -> new StateAtCursor(
@@ -252,7 +253,7 @@ public class ReadModelQueries {
                                         ? ItemState.UNTOLD
                                         : RunTableRepository.storedRun(RunTable.READ_MODEL, row)
                                                 .stateOf(index),
-                                new Cursor(
+                                new ReadModelCursor(
                                         row.getLong("height"),
                                         row.getLong("block_time"),
                                         row.getLong("rights_height"))))

@@ -33,7 +33,7 @@
  *       does not delay the others. {@code RunBuffer} reads a block's runs once, and each SQL statement writes many
  *       rows. {@code SimilarRows} sends the values that they share only once.
  *   <li>Each movement stores the items' previous state, so that a correction can restore it.
- *   <li>{@code RebuildingReadModels} projects into a spare database that has only the {@code rm_*} tables. It pauses
+ *   <li>{@code ReadModelRebuildTask} projects into a spare database that has only the {@code rm_*} tables. It pauses
  *       the routing of blocks, and exchanges the tables with one {@code RENAME}.
  * </ul>
  */

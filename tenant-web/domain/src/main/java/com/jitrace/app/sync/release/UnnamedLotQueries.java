@@ -1,7 +1,7 @@
 package com.jitrace.app.sync.release;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.document.OpeningRepository;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.readmodel.ItemQueries;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -14,7 +14,7 @@ import org.hibernate.Session;
 public class UnnamedLotQueries {
     private static final Sql RUNS = Sql.of(
             "rm_lot l STRAIGHT_JOIN rm_run r ON r.lot = l.id WHERE ?",
-            OpeningRepository.isMissingFor(Sql.of("l.commitment")));
+            CommitmentOpeningRepository.isMissingFor(Sql.of("l.commitment")));
     private static final Sql RECALLED = Sql.of("l.id IN (?)", ItemQueries.recalledLots());
 
     /** Consecutive items of one lot, counted from 0. */

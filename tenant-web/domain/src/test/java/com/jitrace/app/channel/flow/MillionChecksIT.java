@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertQueries;
-import com.jitrace.app.channel.detection.ChoosingThresholds;
 import com.jitrace.app.channel.detection.ThresholdDryRun;
-import com.jitrace.app.consumer.scananalysis.Addition;
-import com.jitrace.app.consumer.scananalysis.Level;
-import com.jitrace.app.consumer.scananalysis.Score;
-import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.channel.detection.ThresholdService;
+import com.jitrace.app.consumer.scananalysis.AlertThresholds;
+import com.jitrace.app.consumer.scananalysis.CheckIncrement;
+import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
+import com.jitrace.app.consumer.scananalysis.SuspicionScore;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -43,7 +43,7 @@ class MillionChecksIT {
     private static final int CHECKS = TestSize.of("checks.stored", 1_000_000, 100_000);
     private static final int ROUNDS = 5;
 
-    private final ReadingChannels channels = APPLICATION.the(ReadingChannels.class);
+    private final ChannelViewService channelViewService = APPLICATION.the(ChannelViewService.class);
     private final AlertQueries alertQueries = APPLICATION.the(AlertQueries.class);
 
     @BeforeAll
@@ -71,7 +71,7 @@ class MillionChecksIT {
                 new ReleasedChannelQueries(Path.of(System.getProperty("jitrace.load.release")))) {
             long today = Duration.ofMillis(APPLICATION.clock().millis()).toDays();
             long released = median("the release's year", () -> {
-                assertThat(channels.choices(year).partners()).isNotEmpty();
+                assertThat(channelViewService.choices(year).partners()).isNotEmpty();
                 APPLICATION.the(Databases.class).inTransaction(BRAND.id(), () -> release.readPage(year.days(), today));
             });
             Ratio.atMost(
@@ -105,12 +105,12 @@ class MillionChecksIT {
 
     /** All that the page reads. */
     private void readChannels(ChannelFilter filter) {
-        assertThat(channels.choices(filter).partners()).isNotEmpty();
-        assertThat(channels.places(filter)).isNotEmpty();
-        assertThat(channels.cityFlows(filter)).isNotEmpty();
-        assertThat(channels.leaders(filter, 6)).isNotEmpty();
-        assertThat(channels.days(filter)).isNotEmpty();
-        assertThat(channels.outside(filter).items()).isPositive();
+        assertThat(channelViewService.choices(filter).partners()).isNotEmpty();
+        assertThat(channelViewService.places(filter)).isNotEmpty();
+        assertThat(channelViewService.cityFlows(filter)).isNotEmpty();
+        assertThat(channelViewService.leaders(filter, 6)).isNotEmpty();
+        assertThat(channelViewService.days(filter)).isNotEmpty();
+        assertThat(channelViewService.outside(filter).items()).isPositive();
     }
 
     @Test
@@ -118,13 +118,14 @@ class MillionChecksIT {
         measure(
                 "all partners, a year",
                 19,
-                () -> assertThat(channels.partners(new ChannelFilter(365, "", "", "")))
+                () -> assertThat(channelViewService.partners(new ChannelFilter(365, "", "", "")))
                         .isNotEmpty());
     }
 
     @Test
     void allChecksAreInTheSums() {
-        List<DaySum> days = BRAND.as(Role.BRAND_USER, () -> channels.days(new ChannelFilter(365, "", "", "")));
+        List<DaySum> days =
+                BRAND.as(Role.BRAND_USER, () -> channelViewService.days(new ChannelFilter(365, "", "", "")));
         assertThat(days.stream().mapToLong(day -> day.checks().all()).sum()).isEqualTo(CHECKS);
     }
 
@@ -145,9 +146,9 @@ class MillionChecksIT {
 
     @Test
     void aDryRunEndsInTime() {
-        ChoosingThresholds choosing = APPLICATION.the(ChoosingThresholds.class);
+        ThresholdService thresholdService = APPLICATION.the(ThresholdService.class);
         measure("dry run", 95, () -> {
-            ThresholdDryRun run = choosing.dryRun(Thresholds.DEFAULT);
+            ThresholdDryRun run = thresholdService.dryRun(AlertThresholds.DEFAULT);
             assertThat(run.checkedItems()).isGreaterThan(CHECKS / 2);
             assertThat(run.alerts()).isPositive();
         });
@@ -156,17 +157,17 @@ class MillionChecksIT {
     /** Codes that are checked 200 times in 50 days and regions, which is the most that a score remembers. */
     @Test
     void theModelOfACheckCostsLittle() {
-        List<Addition.Reader> readers = IntStream.range(0, 200)
-                .mapToObj(check -> new Addition.Reader("XX-" + check / 4))
+        List<CheckIncrement.Reader> readers = IntStream.range(0, 200)
+                .mapToObj(check -> new CheckIncrement.Reader("XX-" + check / 4))
                 .toList();
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long begin = threads.getCurrentThreadCpuTime();
         for (int code = 0; code < CHECKS / readers.size(); code++) {
-            Score score = Score.ZERO;
+            SuspicionScore score = SuspicionScore.ZERO;
             for (int check = 0; check < readers.size(); check++) {
-                score = score.on(1 + check / 4).plus(readers.get(check), false, Thresholds.DEFAULT);
+                score = score.on(1 + check / 4).plus(readers.get(check), false, AlertThresholds.DEFAULT);
             }
-            assertThat(score.level()).isEqualTo(Level.RED);
+            assertThat(score.level()).isEqualTo(SuspicionLevel.RED);
         }
         long nanos = (threads.getCurrentThreadCpuTime() - begin) / CHECKS;
         ReferenceWork.atMost("the model of 1,000 checks", nanos / 1e3, 0.017, 0.01);

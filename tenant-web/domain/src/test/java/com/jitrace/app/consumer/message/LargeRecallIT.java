@@ -6,11 +6,11 @@ import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.push.TestPushService;
 import com.jitrace.app.consumer.push.TestPushService.Device;
-import com.jitrace.app.consumer.verification.State;
-import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.consumer.verification.VerdictService;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.supply.recall.Recalling;
+import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestOrganisation;
@@ -45,16 +45,16 @@ class LargeRecallIT {
             for (TestOwner owner : owners) {
                 phones.add(messages.phoneOf(Language.ENGLISH, owner));
             }
-            Recalling.Asking asked = messages.askToRecall(new Scope.OfProduct(channel.product()));
+            RecallService.Asking asked = messages.askToRecall(new Scope.OfProduct(channel.product()));
 
             long begun = System.nanoTime();
             messages.approve(asked);
             for (int index : List.of(0, ITEMS / 2, ITEMS - 1)) {
                 assertThat(APPLICATION
-                                .the(Verifying.class)
+                                .the(VerdictService.class)
                                 .verify(channel.code(index))
                                 .state())
-                        .isEqualTo(State.RECALLED);
+                        .isEqualTo(VerdictState.RECALLED);
             }
             Duration verdicts = Duration.ofNanos(System.nanoTime() - begun);
             messages.send();
@@ -87,8 +87,8 @@ class LargeRecallIT {
         for (int first = 0; first < ITEMS; first += RELEASED_AT_ONCE) {
             ReleaseGoods release = new ReleaseGoods(
                     channel.items(first, Math.min(ITEMS, first + RELEASED_AT_ONCE) - 1), Optional.empty());
-            TestChannel.certified(channel.asBrand(
-                    () -> APPLICATION.the(RecordingMovements.class).record(release)));
+            TestChannel.certified(
+                    channel.asBrand(() -> APPLICATION.the(MovementService.class).record(release)));
         }
         return channel;
     }

@@ -3,9 +3,9 @@ package com.jitrace.app.consumer.message;
 import static com.jitrace.app.consumer.ownership.TestOwner.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.dispute.DecidingDisputes;
+import com.jitrace.app.consumer.dispute.DisputeDecisionService;
 import com.jitrace.app.consumer.dispute.DisputeStep;
-import com.jitrace.app.consumer.message.AnsweringOwnerMail.MailChoice;
+import com.jitrace.app.consumer.message.OwnerMailLinkService.MailChoice;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.ownership.OwnerScenes;
@@ -13,12 +13,12 @@ import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.push.TestPushService;
 import com.jitrace.app.consumer.push.TestPushService.Device;
 import com.jitrace.app.consumer.service.CareRefusal;
+import com.jitrace.app.consumer.service.ServiceBookService;
 import com.jitrace.app.consumer.service.ServiceEntry;
-import com.jitrace.app.consumer.service.WritingServiceBooks;
 import com.jitrace.app.organisation.mail.SmtpServer;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.recall.Recalling;
+import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.text.Language;
@@ -50,8 +50,8 @@ class OwnerMessagesTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final String SECRET = " " + "5a".repeat(16);
 
-    private final SubscribingOwners subscribing = APPLICATION.the(SubscribingOwners.class);
-    private final AnsweringOwnerMail answering = APPLICATION.the(AnsweringOwnerMail.class);
+    private final OwnerSubscriptionService ownerSubscriptionService = APPLICATION.the(OwnerSubscriptionService.class);
+    private final OwnerMailLinkService ownerMailLinkService = APPLICATION.the(OwnerMailLinkService.class);
     private final TestChannel channel = TestChannel.of("Brut");
     private final TestOwner owner = ownerOf(0);
     private final String address = channel.ref() + "@owner.example";
@@ -88,12 +88,12 @@ class OwnerMessagesTest {
     void aRenewedSubscriptionTakesOverWithoutTheOwnersKey() throws Exception {
         Device earlier = messages.phoneOf(Language.ENGLISH, owner);
         Device renewed = messages.phoneOf(Language.ENGLISH);
-        RenewingPushAddresses renewing = APPLICATION.the(RenewingPushAddresses.class);
+        PushAddressRenewalService pushAddressRenewalService = APPLICATION.the(PushAddressRenewalService.class);
         List<String> batches = List.of(channel.ref());
         String withoutSecret = earlier.address().replaceFirst("\\S+$", "A".repeat(22));
-        assertThat(done(renewing.renew(batches, withoutSecret, renewed.address())))
+        assertThat(done(pushAddressRenewalService.renew(batches, withoutSecret, renewed.address())))
                 .isZero();
-        assertThat(done(renewing.renew(batches, earlier.address(), renewed.address())))
+        assertThat(done(pushAddressRenewalService.renew(batches, earlier.address(), renewed.address())))
                 .isOne();
 
         messages.approve(messages.askToRecall(items(0, 0)));
@@ -109,8 +109,8 @@ class OwnerMessagesTest {
         Device busy = messages.phoneOf(Language.ENGLISH, ownerOf(1));
         gone.answer(410);
         busy.answer(503);
-        messages.approve(messages.askToRecall(channel.asBrand(
-                        () -> APPLICATION.the(Recalling.class).named(TestChannel.LOT, Optional.of(channel.product())))
+        messages.approve(messages.askToRecall(channel.asBrand(() ->
+                        APPLICATION.the(RecallService.class).named(TestChannel.LOT, Optional.of(channel.product())))
                 .getFirst()));
         messages.send();
         assertThat(messages.reach()).isEqualTo(new RecallReach(2, 0, 0, 1, 1));
@@ -163,19 +163,19 @@ class OwnerMessagesTest {
     @Test
     void theHolderHearsOfADispute() throws Exception {
         Device holder = messages.phoneOf(Language.ENGLISH, owner);
-        DecidingDisputes deciding = APPLICATION.the(DecidingDisputes.class);
-        done(channel.asBrand(() -> deciding.open(owner.code())));
-        String id = channel.asBrand(() -> deciding.page(0)).stream()
+        DisputeDecisionService disputeDecisionService = APPLICATION.the(DisputeDecisionService.class);
+        done(channel.asBrand(() -> disputeDecisionService.open(owner.code())));
+        String id = channel.asBrand(() -> disputeDecisionService.page(0)).stream()
                 .filter(file -> file.item().name().batch().equals(channel.ref()))
                 .findFirst()
                 .orElseThrow()
                 .dispute()
                 .getId();
-        done(channel.asBrand(() -> deciding.decide(id, DisputeStep.MARK)));
+        done(channel.asBrand(() -> disputeDecisionService.decide(id, DisputeStep.MARK)));
         messages.send();
         assertThat(holder.take()).singleElement().asString().contains("DISPUTE");
         APPLICATION.clock().move(Duration.ofDays(14));
-        done(channel.asBrand(() -> deciding.decide(id, DisputeStep.VOID)));
+        done(channel.asBrand(() -> disputeDecisionService.decide(id, DisputeStep.VOID)));
         assertThat(storedContacts()).as("after the registration was voided").isZero();
     }
 
@@ -186,7 +186,7 @@ class OwnerMessagesTest {
         messages.send();
         assertThat(letters()).hasSize(1);
         String token = letters().getFirst().replaceFirst("(?s).*#mail/", "").strip();
-        done(answering.answer(token, MailChoice.CONFIRM));
+        done(ownerMailLinkService.answer(token, MailChoice.CONFIRM));
         TestOwner stranger = ownerOf(2);
         assertThat(done(giveMail(ownerOf(1), address + SECRET)).mailConfirmed()).isTrue();
 
@@ -197,32 +197,32 @@ class OwnerMessagesTest {
         assertThat(done(giveMail(stranger, address + SECRET.replace('5', '6'))).mailConfirmed())
                 .as("given by a stranger")
                 .isFalse();
-        assertThat(done(answering.answer(token, MailChoice.ERASE))).isEqualTo(2);
-        assertThat(answering.answer(token, MailChoice.CONFIRM)).isEqualTo(OwnerRefusal.MAIL_LINK.answer());
+        assertThat(done(ownerMailLinkService.answer(token, MailChoice.ERASE))).isEqualTo(2);
+        assertThat(ownerMailLinkService.answer(token, MailChoice.CONFIRM)).isEqualTo(OwnerRefusal.MAIL_LINK.answer());
         assertThat(messages.reach().mailed()).isEqualTo(2);
     }
 
     @Test
     void onlyTheOwnerSubscribesAndAnErasureStopsWhatWaits() throws Exception {
         Device oldest = messages.phoneOf(Language.ENGLISH, owner);
-        assertThat(subscribing.addPhone(
+        assertThat(ownerSubscriptionService.addPhone(
                         owner.item(), owner.another().request("push", oldest.address()), Language.ENGLISH))
                 .isEqualTo(OwnerRefusal.SIGNATURE.answer());
-        assertThat(subscribing.read(owner.item(), owner.another().request("subscriptions", "")))
+        assertThat(ownerSubscriptionService.read(owner.item(), owner.another().request("subscriptions", "")))
                 .isEqualTo(OwnerRefusal.SIGNATURE.answer());
-        assertThat(subscribing.addPhone(
+        assertThat(ownerSubscriptionService.addPhone(
                         owner.item(),
                         owner.request("push", oldest.address().replace("//", "//user@")),
                         Language.ENGLISH))
                 .isEqualTo(OwnerRefusal.PUSH_ADDRESS.answer());
         assertThat(giveMail(owner, "nobody" + SECRET)).isEqualTo(OwnerRefusal.MAIL_ADDRESS.answer());
-        for (int i = 0; i < SubscribingOwners.PHONES_MAX; i++) {
+        for (int i = 0; i < OwnerSubscriptionService.PHONES_MAX; i++) {
             messages.phoneOf(Language.ENGLISH, owner);
         }
-        assertThat(storedContacts()).isEqualTo(SubscribingOwners.PHONES_MAX);
+        assertThat(storedContacts()).isEqualTo(OwnerSubscriptionService.PHONES_MAX);
         OwnerScenes.takerIsReady(owner);
 
-        done(subscribing.erase(owner.item(), owner.request("unsubscribe", "push")));
+        done(ownerSubscriptionService.erase(owner.item(), owner.request("unsubscribe", "push")));
         messages.send();
 
         assertThat(storedContacts()).isZero();
@@ -240,21 +240,21 @@ class OwnerMessagesTest {
                 messages.phoneOf(Language.ENGLISH, ownerOf(3)));
         assertThat(sendNews("Harvest")).contains(CareRefusal.NO_AUDIENCE);
         Stream.of(owner, tired, abroad)
-                .forEach(one -> done(subscribing.chooseNews(one.item(), one.request("news", "yes"))));
+                .forEach(one -> done(ownerSubscriptionService.chooseNews(one.item(), one.request("news", "yes"))));
         assertThat(sendNews("Harvest")).isEmpty();
         assertThat(sendNews("Harvest")).as("a double click").isEmpty();
-        done(subscribing.chooseNews(tired.item(), tired.request("news", "no")));
+        done(ownerSubscriptionService.chooseNews(tired.item(), tired.request("news", "no")));
         messages.send();
 
         assertThat(willing.take()).singleElement().asString().contains("Harvest");
         for (Device other : others) {
             assertThat(other.take()).isEmpty();
         }
-        assertThat(done(subscribing.read(owner.item(), owner.request("subscriptions", "")))
+        assertThat(done(ownerSubscriptionService.read(owner.item(), owner.request("subscriptions", "")))
                         .received())
                 .extracting(BrandNews::title)
                 .containsExactly("Harvest");
-        for (int i = 1; i < SendingBrandNews.NEWS_A_WEEK_MAX; i++) {
+        for (int i = 1; i < BrandNewsService.NEWS_A_WEEK_MAX; i++) {
             assertThat(sendNews("Offer " + i)).isEmpty();
         }
         assertThat(sendNews("One more")).contains(CareRefusal.NEWS_TOO_OFTEN);
@@ -265,7 +265,7 @@ class OwnerMessagesTest {
     void anOwnerHearsOfServiceAndAStolenItemGetsNone() throws Exception {
         Device phone = messages.phoneOf(Language.ENGLISH, owner);
         Supplier<Optional<CareRefusal>> repair = () -> APPLICATION
-                .the(WritingServiceBooks.class)
+                .the(ServiceBookService.class)
                 .write(owner.code(), ServiceEntry.ServiceKind.REPAIR, LocalDate.now(APPLICATION.clock()), "New cork");
         assertThat(channel.asBrand(repair)).isEmpty();
         messages.send();
@@ -276,12 +276,12 @@ class OwnerMessagesTest {
 
     private Optional<CareRefusal> sendNews(String title) {
         return channel.asBrand(() -> APPLICATION
-                .the(SendingBrandNews.class)
-                .send(new SendingBrandNews.NewsDraft(
+                .the(BrandNewsService.class)
+                .send(new BrandNewsService.NewsDraft(
                         Optional.of(channel.product()),
                         Optional.of(Language.ENGLISH),
                         title,
-                        "酒".repeat(SendingBrandNews.TEXT_CHARACTERS_MAX))));
+                        "酒".repeat(BrandNewsService.TEXT_CHARACTERS_MAX))));
     }
 
     private TestOwner ownerOf(int index) {
@@ -293,11 +293,12 @@ class OwnerMessagesTest {
     }
 
     private void lift(Scope scope) {
-        messages.approve(channel.asBrand(() -> APPLICATION.the(Recalling.class).askToLift(List.of(scope))));
+        messages.approve(
+                channel.asBrand(() -> APPLICATION.the(RecallService.class).askToLift(List.of(scope))));
     }
 
     private OwnerAnswer<MessageChoices> giveMail(TestOwner who, String subject) {
-        return subscribing.setMail(who.item(), who.request("mail", subject), Language.ENGLISH);
+        return ownerSubscriptionService.setMail(who.item(), who.request("mail", subject), Language.ENGLISH);
     }
 
     private long storedContacts() {

@@ -8,11 +8,11 @@ import com.jitrace.app.consumer.push.PushIdentity;
 import com.jitrace.app.consumer.push.TestPushService;
 import com.jitrace.app.consumer.push.TestPushService.Device;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.background.WorkKind;
-import com.jitrace.app.organisation.mail.SendingMail;
+import com.jitrace.app.organisation.mail.MailWorker;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.supply.recall.Recalling;
+import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.text.Language;
@@ -30,33 +30,35 @@ record TestMessages(TestChannel channel, TestPushService service) implements Aut
         Device phone = service.subscribe(APPLICATION.the(PushIdentity.class).publicKey());
         for (TestOwner owner : items) {
             assertThat(APPLICATION
-                            .the(SubscribingOwners.class)
+                            .the(OwnerSubscriptionService.class)
                             .addPhone(owner.item(), owner.request("push", phone.address()), language))
                     .isInstanceOf(OwnerAnswer.Granted.class);
         }
         return phone;
     }
 
-    Recalling.Asking askToRecall(Scope scope) {
+    RecallService.Asking askToRecall(Scope scope) {
         RecallNotice notice =
                 new RecallNotice("It may burst", "Bring it back", Map.of("zh-CN", new RecallNotice("可能爆裂", "请退回")));
-        return channel.asBrand(() -> APPLICATION.the(Recalling.class).ask(List.of(scope), notice));
+        return channel.asBrand(() -> APPLICATION.the(RecallService.class).ask(List.of(scope), notice));
     }
 
-    void approve(Recalling.Asking asking) {
+    void approve(RecallService.Asking asking) {
         assertThat(APPLICATION.as(
                         channel.brand().anotherPerson(Role.BRAND_ADMIN),
-                        () -> APPLICATION.the(TwoPersons.class).decide(((Recalling.Asked) asking).approvalId(), true)))
-                .isInstanceOf(TwoPersons.Decided.class);
+                        () -> APPLICATION
+                                .the(ApprovalService.class)
+                                .decide(((RecallService.Asked) asking).approvalId(), true)))
+                .isInstanceOf(ApprovalService.Decided.class);
         APPLICATION.settle();
     }
 
     /** Of the newest recall. */
     RecallReach reach() {
         return channel.asBrand(() -> APPLICATION
-                        .the(CountingReachedOwners.class)
-                        .count(APPLICATION.the(Recalling.class).published().stream()
-                                .mapToLong(Recalling.Published::id)
+                        .the(RecallReachService.class)
+                        .count(APPLICATION.the(RecallService.class).published().stream()
+                                .mapToLong(RecallService.Published::id)
                                 .max()
                                 .orElseThrow()))
                 .orElseThrow();
@@ -66,7 +68,7 @@ record TestMessages(TestChannel channel, TestPushService service) implements Aut
         while (APPLICATION.takeTurn(WorkKind.OWNER_MESSAGES)) {
             APPLICATION.deliverEvents();
         }
-        APPLICATION.the(SendingMail.class).round();
+        APPLICATION.the(MailWorker.class).round();
     }
 
     void sendAfter(Duration time) {

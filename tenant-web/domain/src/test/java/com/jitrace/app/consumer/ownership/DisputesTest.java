@@ -6,21 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.consumer.dispute.DecidingDisputes;
 import com.jitrace.app.consumer.dispute.DisputeCase;
+import com.jitrace.app.consumer.dispute.DisputeDecisionService;
+import com.jitrace.app.consumer.dispute.DisputeService;
 import com.jitrace.app.consumer.dispute.DisputeStep;
-import com.jitrace.app.consumer.dispute.DisputingRegistrations;
-import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictService;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.HiddenCodes;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
@@ -43,8 +43,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DisputesTest {
     private static final TestChannel WINE = inHamburg();
     private static final AtomicInteger ITEMS = new AtomicInteger();
-    private static final DisputingRegistrations DISPUTING = APPLICATION.the(DisputingRegistrations.class);
-    private static final DecidingDisputes DECIDING = APPLICATION.the(DecidingDisputes.class);
+    private static final DisputeService DISPUTING = APPLICATION.the(DisputeService.class);
+    private static final DisputeDecisionService DECIDING = APPLICATION.the(DisputeDecisionService.class);
 
     private final TestOwner buyer = TestOwner.of(WINE.code(ITEMS.getAndIncrement()));
     private final TestOwner cheat = buyer.another();
@@ -54,13 +54,13 @@ class DisputesTest {
         TestChannel made = TestChannel.of("Disputed wine");
         TestOrganisation shop = TestOrganisation.partner(APPLICATION, "Quay shop", made.brand());
         long now = APPLICATION.clock().millis();
-        Authorising.Scope scope = new Authorising.Scope(
+        AuthorisationService.Scope scope = new AuthorisationService.Scope(
                 Set.of(Act.RECEIVE, Act.SELL, Act.RETURN),
                 Set.of(made.product()),
                 Set.of("DE-HH"),
                 now,
                 now + Duration.ofDays(365).toMillis());
-        made.asBrand(() -> APPLICATION.the(Authorising.class).authorise(shop.party(made.brand()), scope));
+        made.asBrand(() -> APPLICATION.the(AuthorisationService.class).authorise(shop.party(made.brand()), scope));
         APPLICATION.settle();
         TestChannel channel = new TestChannel(made.brand(), shop, made.product(), made.ref());
         channel.ship(channel.items(0, 19));
@@ -72,7 +72,7 @@ class DisputesTest {
     void aCopiedLabelGetsNoCertificateAndTheTrueBottleIsSoldToItsBuyer() {
         assertThat(cheat.claim(hiddenCode(cheat), "CN-SH", "")).isEqualTo(OwnerRefusal.CONTRADICTS_RECORD.answer());
         assertThat(alerts(buyer)).containsExactly(AlertKind.FAR_REGISTRATION);
-        assertThat(buyer.item().verdict().state()).isEqualTo(State.OPEN);
+        assertThat(buyer.item().verdict().state()).isEqualTo(VerdictState.OPEN);
 
         WINE.sell(bottle);
         assertThat(cheat.claim()).isEqualTo(OwnerRefusal.CODE_KNOWN.answer());
@@ -90,12 +90,12 @@ class DisputesTest {
             WINE.sell(bottle);
         }
         APPLICATION
-                .the(Verifying.class)
+                .the(VerdictService.class)
                 .check(
                         Optional.empty(),
                         cheat.code(),
                         CheckLocation.named("CN-SH"),
-                        new Visit("192.0.2.9", "Mozilla/5.0", true));
+                        new PageVisit("192.0.2.9", "Mozilla/5.0", true));
         APPLICATION.deliverEvents();
 
         done(cheat.claim());
@@ -126,7 +126,7 @@ class DisputesTest {
         done(buyer.claim("", "Hamburg"));
 
         assertThat(buyer.owns()).isTrue();
-        assertThat(buyer.item().verdict().state()).isEqualTo(State.SOLD);
+        assertThat(buyer.item().verdict().state()).isEqualTo(VerdictState.SOLD);
         assertThat(wording().notes()).noneMatch(note -> note.contains("disputes"));
         done(buyer.say(OwnersWord.Kind.RENOUNCE));
         assertThat(buyer.claim("", "Hamburg"))
@@ -161,7 +161,7 @@ class DisputesTest {
     @Test
     void aFormerOwnerCannotRegisterAReturnedBottleFromHome() {
         WINE.sell(bottle);
-        OwnerAnswer<IssuingReceiptCodes.ReceiptCode> oldReceipt = WINE.asShop(cheat::receiptCode);
+        OwnerAnswer<ReceiptCodeService.ReceiptCode> oldReceipt = WINE.asShop(cheat::receiptCode);
         takeBack();
         assertThat(wording().notes()).anyMatch(note -> note.startsWith("An earlier holder may know"));
         assertThat(cheat.claim()).isEqualTo(OwnerRefusal.CODE_KNOWN.answer());
@@ -224,12 +224,12 @@ class DisputesTest {
 
     private void takeBack() {
         TestChannel.certified(WINE.asShop(() -> APPLICATION
-                .the(RecordingMovements.class)
+                .the(MovementService.class)
                 .record(new ReturnGoods(bottle, Optional.of(TestChannel.HAMBURG)))));
     }
 
-    private Wording wording() {
-        return new Wording(buyer.item().verdict(), Texts.in(Language.ENGLISH));
+    private VerdictWording wording() {
+        return new VerdictWording(buyer.item().verdict(), Texts.in(Language.ENGLISH));
     }
 
     private static String hiddenCode(TestOwner person) {
@@ -243,7 +243,7 @@ class DisputesTest {
 
     private static DisputeCase onFile(TestOwner person) {
         return WINE.asBrand(() -> DECIDING.page(0)).stream()
-                .map(DecidingDisputes.DisputeFile::dispute)
+                .map(DisputeDecisionService.DisputeFile::dispute)
                 .filter(one -> one.getBuyerKey().equals(Optional.of(person.key())))
                 .findFirst()
                 .orElseThrow();

@@ -66,15 +66,15 @@ public final class OwnerScenes {
 
     public static void newKeyIsAnnounced(TestChannel channel, TestOwner asker) {
         TestOwner.done(APPLICATION
-                .the(RecoveringItems.class)
+                .the(ItemRecoveryService.class)
                 .ask(asker.item(), HiddenCodes.of(asker.item().issued()), asker.key(), "receipt 17"));
-        DecidingRecoveries deciding = APPLICATION.the(DecidingRecoveries.class);
-        String id = channel.asBrand(deciding::all).stream()
-                .map(DecidingRecoveries.CaseFile::request)
+        RecoveryDecisionService recoveryDecisionService = APPLICATION.the(RecoveryDecisionService.class);
+        String id = channel.asBrand(recoveryDecisionService::all).stream()
+                .map(RecoveryDecisionService.CaseFile::request)
                 .filter(one -> one.getNewKey().equals(asker.key()))
                 .findFirst()
                 .orElseThrow()
                 .getId();
-        TestOwner.done(channel.asBrand(() -> deciding.decide(id, true)));
+        TestOwner.done(channel.asBrand(() -> recoveryDecisionService.decide(id, true)));
     }
 }

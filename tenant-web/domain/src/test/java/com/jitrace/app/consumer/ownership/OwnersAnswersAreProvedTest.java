@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.consumer.verification.ProvableVerdict;
-import com.jitrace.app.consumer.verification.Proving;
 import com.jitrace.app.consumer.verification.VerdictJson;
-import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.verification.VerdictProofBuilder;
+import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.checkpoint.Genesis;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** The checker accepts the answer at each stage of an ownership, and no answer that hides the stage. */
 class OwnersAnswersAreProvedTest {
-    private final Proving proving = TestOwner.APPLICATION.the(Proving.class);
+    private final VerdictProofBuilder verdictProofBuilder = TestOwner.APPLICATION.the(VerdictProofBuilder.class);
 
     @Test
     void registeredHandedOnAndStolen() {
@@ -45,16 +45,17 @@ class OwnersAnswersAreProvedTest {
     private void isProvedUnlessChanged(TestOwner owner, String status, String words, String changed) {
         TestOwner.APPLICATION.settleAndPublish();
         ProvableVerdict found = TestOwner.APPLICATION
-                .the(Verifying.class)
+                .the(VerdictService.class)
                 .verifyToProve(Optional.empty(), owner.code(), CheckLocation.NONE);
-        String answer = VerdictJson.of(found.verdict(), proving.prove(found), Language.ENGLISH)
+        String answer = VerdictJson.of(found.verdict(), verdictProofBuilder.prove(found), Language.ENGLISH)
                 .toString();
         assertThat(status(answer, owner)).isEqualTo(status);
         assertThatThrownBy(() -> status(answer.replace(words, changed), owner)).hasMessageStartingWith("shown: ");
     }
 
     private String status(String answer, TestOwner owner) {
-        Signers signers = new Signers(Genesis.parse(proving.genesis()), Succession.parse(proving.succession()));
+        Signers signers = new Signers(
+                Genesis.parse(verdictProofBuilder.genesis()), Succession.parse(verdictProofBuilder.succession()));
         return AnswerCheck.check(signers, LooseJsonReader.read(answer.getBytes(UTF_8)), new Label("", owner.code()))
                 .status();
     }

@@ -3,8 +3,8 @@ package com.jitrace.app.consumer.ownership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.CityText;
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import java.time.LocalDate;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -26,10 +26,10 @@ class PurchaseTest {
 
     @Test
     void eachChineseCityIsRecordedUnderANameThatLeadsBackToIt() {
-        assertThat(Divisions.citiesIn("CN").stream().filter(Divisions::known))
+        assertThat(AdministrativeDivisions.citiesIn("CN").stream().filter(AdministrativeDivisions::known))
                 .hasSizeGreaterThan(333)
-                .allSatisfy(city -> assertThat(recorded(Areas.region(city), CityText.of(city))
-                                .flatMap(name -> Divisions.of(Areas.region(city), name)))
+                .allSatisfy(city -> assertThat(recorded(AreaHierarchy.region(city), CityText.of(city))
+                                .flatMap(name -> AdministrativeDivisions.of(AreaHierarchy.region(city), name)))
                         .contains(city));
     }
 }

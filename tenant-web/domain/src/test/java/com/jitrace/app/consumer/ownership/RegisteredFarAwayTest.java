@@ -10,13 +10,13 @@ import com.jitrace.app.channel.alert.AlertRepository;
 import com.jitrace.app.channel.alert.AlertWording;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.code.HiddenCodes;
 import com.jitrace.app.goods.mark.GoodsMark;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.testing.TestApplication;
@@ -56,10 +56,10 @@ class RegisteredFarAwayTest {
         String party = dealer.party(BAGS.brand());
         long now = APPLICATION.clock().millis();
         BAGS.asBrand(() -> APPLICATION
-                .the(Authorising.class)
+                .the(AuthorisationService.class)
                 .authorise(
                         party,
-                        new Authorising.Scope(
+                        new AuthorisationService.Scope(
                                 Set.of(Act.RECEIVE, Act.SELL),
                                 Set.of(BAGS.product()),
                                 Set.of("DE-HH"),
@@ -69,7 +69,7 @@ class RegisteredFarAwayTest {
         TestOwner far = TestOwner.buyer();
         TestOwner byPost = TestOwner.buyer();
         TestChannel.certified(BAGS.asBrand(() -> APPLICATION
-                .the(RecordingMovements.class)
+                .the(MovementService.class)
                 .record(new ShipGoods(
                         new Selection.Codes(List.of(far.code(), byPost.code())),
                         party,
@@ -91,7 +91,7 @@ class RegisteredFarAwayTest {
                     .asString()
                     .matches("The buyer named a place about 9,\\d{3} km from there.");
         });
-        assertThat(new Wording(byPost.item().verdict(), Texts.in(Language.ENGLISH)).aboutTheSale())
+        assertThat(new VerdictWording(byPost.item().verdict(), Texts.in(Language.ENGLISH)).aboutTheSale())
                 .first()
                 .asString()
                 .startsWith("No shop recorded this sale");

@@ -3,7 +3,7 @@ package com.jitrace.app.consumer.ownership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.HiddenCodes;
-import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.chain.entry.Claim;
@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public record TestOwner(String code, SecretKey secret) {
     static final TestApplication APPLICATION = TestApplication.running();
     static final TestChannel BAGS = TestChannel.of("Field bag");
-    static final HandingOn HANDING = APPLICATION.the(HandingOn.class);
+    static final HandoverService HANDING = APPLICATION.the(HandoverService.class);
     private static final AtomicInteger ITEMS = new AtomicInteger();
     private static final AtomicInteger KEYS = new AtomicInteger();
 
@@ -58,7 +58,7 @@ public record TestOwner(String code, SecretKey secret) {
     }
 
     public OwnableItem item() {
-        return APPLICATION.the(OwnableItems.class).find(code).orElseThrow();
+        return APPLICATION.the(OwnableItemFinder.class).find(code).orElseThrow();
     }
 
     String key() {
@@ -66,7 +66,7 @@ public record TestOwner(String code, SecretKey secret) {
     }
 
     boolean owns() {
-        return item().verdict().owner().map(Owner::key).equals(Optional.of(key()));
+        return item().verdict().owner().map(ItemOwnership::key).equals(Optional.of(key()));
     }
 
     String sign(byte[] message) {
@@ -74,11 +74,11 @@ public record TestOwner(String code, SecretKey secret) {
     }
 
     /** Call it as the seller. */
-    OwnerAnswer<IssuingReceiptCodes.ReceiptCode> receiptCode() {
-        return APPLICATION.the(IssuingReceiptCodes.class).issue(code, "");
+    OwnerAnswer<ReceiptCodeService.ReceiptCode> receiptCode() {
+        return APPLICATION.the(ReceiptCodeService.class).issue(code, "");
     }
 
-    OwnerAnswer<Long> claimByReceipt(OwnerAnswer<IssuingReceiptCodes.ReceiptCode> receipt) {
+    OwnerAnswer<Long> claimByReceipt(OwnerAnswer<ReceiptCodeService.ReceiptCode> receipt) {
         return claim(done(receipt).url().reveal().replaceFirst(".*/", ""), "Hamburg");
     }
 
@@ -93,7 +93,7 @@ public record TestOwner(String code, SecretKey secret) {
     OwnerAnswer<Long> claim(String hiddenCode, String region, String city) {
         OwnableItem item = item();
         return APPLICATION
-                .the(ClaimingItems.class)
+                .the(ItemClaimService.class)
                 .claim(
                         item,
                         hiddenCode,
@@ -105,7 +105,7 @@ public record TestOwner(String code, SecretKey secret) {
     public OwnerAnswer<Long> say(OwnersWord.Kind kind) {
         OwnableItem item = item();
         return APPLICATION
-                .the(FlaggingItems.class)
+                .the(ItemFlagService.class)
                 .flag(
                         item,
                         kind,
@@ -130,8 +130,8 @@ public record TestOwner(String code, SecretKey secret) {
             return request.subject();
         }
 
-        HandingOn.Acceptance acceptance() {
-            return new HandingOn.Acceptance(
+        HandoverService.Acceptance acceptance() {
+            return new HandoverService.Acceptance(
                     transfer.k(),
                     transfer.accept().byInvite(),
                     transfer.accept().byTaker());

@@ -6,7 +6,7 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.organisation.upkeep.TestSweeps;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
@@ -26,21 +26,22 @@ class ReportLimitsTest {
     private final TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Reported");
     private final String ref = brand.codes(brand.product("Bag"), 2);
     private final Databases databases = APPLICATION.the(Databases.class);
-    private final Reporting reporting = APPLICATION.the(Reporting.class);
-    private final HandlingReports handling = APPLICATION.the(HandlingReports.class);
+    private final ProblemReportService problemReportService = APPLICATION.the(ProblemReportService.class);
+    private final ReportHandlingService reportHandlingService = APPLICATION.the(ReportHandlingService.class);
 
     @Test
     void oneCodeDoesNotFillTheInboxAndPhotosHaveAQuota() throws IOException {
         ProblemReport oldest = find(reportWithContact());
         APPLICATION.clock().move(Duration.ofSeconds(1));
-        for (int i = 0; i < Reporting.NEW_OF_ITEM_MAX; i++) {
-            assertThat(report(1, List.of())).isInstanceOf(Reporting.Reported.class);
+        for (int i = 0; i < ProblemReportService.NEW_OF_ITEM_MAX; i++) {
+            assertThat(report(1, List.of())).isInstanceOf(ProblemReportService.Reported.class);
         }
-        assertThat(report(1, List.of())).isEqualTo(new Reporting.NotReported(List.of("report.item-full")));
+        assertThat(report(1, List.of())).isEqualTo(new ProblemReportService.NotReported(List.of("report.item-full")));
         change("UPDATE problem_report SET status = 'CLOSED' WHERE item_index = 1");
         assertThat(brand.as(
                                 Role.BRAND_USER,
-                                () -> handling.page(ReportFilter.ALL, ListQuery.FIRST_PAGE)
+                                () -> reportHandlingService
+                                        .page(ReportFilter.ALL, ListQuery.FIRST_PAGE)
                                         .rows())
                         .getFirst()
                         .id())
@@ -48,11 +49,11 @@ class ReportLimitsTest {
 
         change(
                 "UPDATE problem_report SET stored_bytes = stored_bytes * ? WHERE item_index = 0",
-                Reporting.STORED_BYTES_MAX);
-        assertThat(report(0, photo())).isEqualTo(new Reporting.NotReported(List.of("report.photos-full")));
-        assertThat(report(0, List.of())).isInstanceOf(Reporting.Reported.class);
-        brand.as(Role.BRAND_ADMIN, () -> handling.erase(oldest.id()));
-        assertThat(report(0, photo())).isInstanceOf(Reporting.Reported.class);
+                ProblemReportService.STORED_BYTES_MAX);
+        assertThat(report(0, photo())).isEqualTo(new ProblemReportService.NotReported(List.of("report.photos-full")));
+        assertThat(report(0, List.of())).isInstanceOf(ProblemReportService.Reported.class);
+        brand.as(Role.BRAND_ADMIN, () -> reportHandlingService.erase(oldest.id()));
+        assertThat(report(0, photo())).isInstanceOf(ProblemReportService.Reported.class);
     }
 
     @Test
@@ -60,8 +61,8 @@ class ReportLimitsTest {
         String withdrawn = reportWithContact();
         String old = reportWithContact();
         String open = reportWithContact();
-        assertThat(reporting.erase(subject(0), "0".repeat(32))).isFalse();
-        assertThat(reporting.erase(subject(0), withdrawn)).isTrue();
+        assertThat(problemReportService.erase(subject(0), "0".repeat(32))).isFalse();
+        assertThat(problemReportService.erase(subject(0), withdrawn)).isTrue();
         change(
                 "UPDATE problem_report SET changed_at = ? WHERE id = ?",
                 TestSweeps.daysAgo(731),
@@ -79,37 +80,39 @@ class ReportLimitsTest {
         brand.leave();
         runDueChore();
         assertThat(find(open).contact()).isEmpty();
-        assertThat(reporting.reach(subject(0), open, "again")).isFalse();
+        assertThat(problemReportService.reach(subject(0), open, "again")).isFalse();
     }
 
     private void runDueChore() {
         assertThat(isDue()).isTrue();
-        APPLICATION.the(ReportErasureChore.class).run(brand.id());
+        APPLICATION.the(ReportErasureTask.class).run(brand.id());
         assertThat(isDue()).isFalse();
     }
 
     private boolean isDue() {
-        Chore.Schedule schedule = APPLICATION.the(ReportErasureChore.class).schedule(brand.id());
+        ScheduledTask.Schedule schedule =
+                APPLICATION.the(ReportErasureTask.class).schedule(brand.id());
         long now = APPLICATION.clock().millis();
-        return databases.inTransaction(brand.id(), () -> schedule.dueAt(new Chore.Look(now, false)) <= now);
+        return databases.inTransaction(brand.id(), () -> schedule.dueAt(new ScheduledTask.Look(now, false)) <= now);
     }
 
     private String reportWithContact() throws IOException {
-        String token = ((Reporting.Reported) report(0, photo())).token();
-        assertThat(reporting.reach(subject(0), token, "buyer@home.example")).isTrue();
+        String token = ((ProblemReportService.Reported) report(0, photo())).token();
+        assertThat(problemReportService.reach(subject(0), token, "buyer@home.example"))
+                .isTrue();
         return token;
     }
 
     private ProblemReport find(String token) {
-        return reporting.find(subject(0), token).orElseThrow();
+        return problemReportService.find(subject(0), token).orElseThrow();
     }
 
-    private Reporting.Outcome report(int item, List<byte[]> photos) {
-        return reporting.report(
+    private ProblemReportService.Outcome report(int item, List<byte[]> photos) {
+        return problemReportService.report(
                 subject(item),
                 new ReportWords(ReportKind.COPIED, "Twice", "Market", "DE-HH", "Hamburg"),
                 photos,
-                new Answered("en", "{}", new byte[0]));
+                new ReportedVerdict("en", "{}", new byte[0]));
     }
 
     private ProblemReport.Subject subject(int item) {

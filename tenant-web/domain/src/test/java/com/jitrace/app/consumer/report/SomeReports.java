@@ -15,7 +15,8 @@ public final class SomeReports {
 
     private SomeReports() {}
 
-    public static ReportFile file(ReportWords words, Optional<Answered> answered, List<byte[]> jpegs, String answer) {
+    public static ReportFile file(
+            ReportWords words, Optional<ReportedVerdict> answered, List<byte[]> jpegs, String answer) {
         ProblemReport report = new ProblemReport(
                 new ProblemReport.Names("0".repeat(32), "0".repeat(64), "K7M2PQ9XYZ"), SUBJECT, words, REPORTED_AT);
         if (!answer.isEmpty()) {

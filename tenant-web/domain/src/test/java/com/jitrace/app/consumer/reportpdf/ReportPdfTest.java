@@ -8,17 +8,17 @@ import com.google.zxing.RGBLuminanceSource;
 import com.google.zxing.ReaderException;
 import com.google.zxing.common.HybridBinarizer;
 import com.google.zxing.qrcode.QRCodeReader;
-import com.jitrace.app.consumer.report.Answered;
 import com.jitrace.app.consumer.report.ReportFile;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
+import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.report.SomeReports;
-import com.jitrace.app.consumer.verification.Samples;
-import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.SampleVerdicts;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
+import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.pdf.Paper;
+import com.jitrace.app.pdf.PdfDocument;
 import com.jitrace.app.text.Language;
 import com.jitrace.chain.epoch.Succession;
 import com.jitrace.chain.merkle.Hash;
@@ -74,7 +74,7 @@ class ReportPdfTest {
                 .contains("GTIN 09521234000008")
                 .contains("Code SAMPLE")
                 .contains("Checked at 2026-11-25 04:30 UTC")
-                .contains("Check reference " + verdict(State.SOLD).reference())
+                .contains("Check reference " + verdict(VerdictState.SOLD).reference())
                 .contains("Operator JiTrace")
                 .contains("Recorded as sold on November 25, 2026 in Hamburg, Germany.")
                 .contains("If it is still on offer as new, ask the seller why.")
@@ -142,10 +142,10 @@ class ReportPdfTest {
 
     @Test
     void theAnswerStaysInTheWordsOfThatMoment() throws IOException {
-        Answered then = answered(State.SOLD, Language.ENGLISH);
+        ReportedVerdict then = answered(VerdictState.SOLD, Language.ENGLISH);
         String otherWords = then.words()
                 .replace("If it is still on offer as new, ask the seller why.", "Words of an older version.");
-        ReportFile file = file(WORDS, new Answered("en", otherWords, then.bundle()), "");
+        ReportFile file = file(WORDS, new ReportedVerdict("en", otherWords, then.bundle()), "");
         assertThat(text(draw(file, Language.ENGLISH)))
                 .contains("Words of an older version.")
                 .doesNotContain("If offered as new");
@@ -154,13 +154,15 @@ class ReportPdfTest {
     @Test
     void theSameReportGivesTheSameBytes() throws IOException {
         assertThat(draw(usual(), Language.CHINESE)).isEqualTo(draw(usual(), Language.CHINESE));
-        assertThat(draw(file(WORDS, answered(State.SOLD, Language.ENGLISH), "Another answer."), Language.CHINESE))
+        assertThat(draw(
+                        file(WORDS, answered(VerdictState.SOLD, Language.ENGLISH), "Another answer."),
+                        Language.CHINESE))
                 .isNotEqualTo(draw(usual(), Language.CHINESE));
     }
 
     @Test
     void noStateUsesAWordWeNeverUseAndNoneLacksItsWords() throws IOException {
-        for (State state : State.values()) {
+        for (VerdictState state : VerdictState.values()) {
             // TextsTest compares the texts themselves, so one language for each state is enough
             Language language = Language.CONSOLE.get(state.ordinal() % 2);
             String text = text(draw(file(WORDS, answered(state, language), ""), language));
@@ -175,8 +177,9 @@ class ReportPdfTest {
         assertThat(text(draw(old, Language.ENGLISH)))
                 .contains("was not stored with this older report, only its type: Sold.")
                 .contains("No proof was kept with this report.");
-        Answered given = answered(State.SOLD, Language.ENGLISH);
-        Answered unproved = new Answered("en", given.words(), new byte[Answered.BUNDLE_BYTES_MAX + 1]);
+        ReportedVerdict given = answered(VerdictState.SOLD, Language.ENGLISH);
+        ReportedVerdict unproved =
+                new ReportedVerdict("en", given.words(), new byte[ReportedVerdict.BUNDLE_BYTES_MAX + 1]);
         assertThat(text(draw(file(WORDS, unproved, ""), Language.ENGLISH)))
                 .contains("Recorded as sold")
                 .contains("No proof was kept with this report.");
@@ -197,13 +200,13 @@ class ReportPdfTest {
             ReportWords words = new ReportWords(ReportKind.OTHER, details, "😀".repeat(60), "DE-HH", "龘".repeat(80));
             ReportFile file = SomeReports.file(
                     words,
-                    Optional.of(answered(State.RECALLED, Language.CHINESE)),
+                    Optional.of(answered(VerdictState.RECALLED, Language.CHINESE)),
                     photos,
                     details.substring(0, Math.min(details.length(), 1_000)));
             byte[] pdf = draw(file, Language.ENGLISH);
             assertThat(pdf.length).isLessThan(BYTES_MAX);
             try (PDDocument read = Loader.loadPDF(pdf)) {
-                assertThat(read.getNumberOfPages()).isBetween(2, Paper.PAGES_MAX);
+                assertThat(read.getNumberOfPages()).isBetween(2, PdfDocument.PAGES_MAX);
                 assertThat(read.getDocumentCatalog().getOpenAction()).isNull();
             }
             assertThat(text(pdf)).contains("Operator JiTrace").contains("Check it without us");
@@ -211,7 +214,7 @@ class ReportPdfTest {
         assertThat(text(draw(
                         file(
                                 new ReportWords(ReportKind.OTHER, typed.get(6), "", "", ""),
-                                answered(State.SOLD, Language.ENGLISH),
+                                answered(VerdictState.SOLD, Language.ENGLISH),
                                 ""),
                         Language.ENGLISH)))
                 .contains("(\\) Tj ET endstream %PDF <</JS (app.alert(1))>>");
@@ -275,12 +278,12 @@ class ReportPdfTest {
     private static ReportFile usual() throws IOException {
         return SomeReports.file(
                 WORDS,
-                Optional.of(answered(State.SOLD, Language.ENGLISH)),
+                Optional.of(answered(VerdictState.SOLD, Language.ENGLISH)),
                 List.of(bottle(600, 800), bottle(900, 600)),
                 "Thank you. The shop was visited.\nThe bottle without a capsule is not ours.");
     }
 
-    private static ReportFile file(ReportWords words, Answered answered, String answer) {
+    private static ReportFile file(ReportWords words, ReportedVerdict answered, String answer) {
         return SomeReports.file(words, Optional.of(answered), List.of(), answer);
     }
 
@@ -289,16 +292,17 @@ class ReportPdfTest {
         return new ReportPdf(file, wanted, CHAIN).draw(Clock.fixed(Instant.ofEpochMilli(NOW), ZoneOffset.UTC));
     }
 
-    private static Verdict verdict(State state) {
+    private static Verdict verdict(VerdictState state) {
         ProductData sheet =
                 new ProductData("Moulin Rouge-Gorge 2024", "", Map.of(), List.of(), List.of(), List.of(), List.of());
-        return Samples.of(
+        return SampleVerdicts.of(
                 state,
-                new Samples.Subject("Helan Estate", "helan.example", Optional.of(sheet), Optional.empty(), List.of()),
+                new SampleVerdicts.Subject(
+                        "Helan Estate", "helan.example", Optional.of(sheet), Optional.empty(), List.of()),
                 NOW);
     }
 
-    private static Answered answered(State state, Language language) {
+    private static ReportedVerdict answered(VerdictState state, Language language) {
         Verdict verdict = verdict(state);
         JsonObject answer = Json.createObjectBuilder(VerdictJson.of(verdict, Optional.empty(), language))
                 .add(
@@ -307,10 +311,10 @@ class ReportPdfTest {
                                 .add("state", Json.createObjectBuilder().add("checkpoint", NOTE)))
                 .build();
         byte[] genesis = "{\"origin\":\"chain.example.com/jitrace\"}".getBytes(StandardCharsets.UTF_8);
-        return new Answered(
+        return new ReportedVerdict(
                 language.tag(),
                 GivenAnswer.toKeep(verdict, language),
-                Bundle.of(SomeReports.SUBJECT.gtin(), genesis, Succession.NONE.canonical(), answer));
+                VerdictBundle.of(SomeReports.SUBJECT.gtin(), genesis, Succession.NONE.canonical(), answer));
     }
 
     private static byte[] bottle(int width, int height) throws IOException {

@@ -6,11 +6,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LinkSetTest {
-    private static final Target PAGE =
-            Target.own("verificationService", "/01/1/21/2", "Check", List.of("en", "zh-CN"), "text/html");
-    private static final Target ENGLISH = brand("pip", "https://b.example/en", "en");
-    private static final Target CHINESE = brand("pip", "https://b.example/zh", "zh-CN");
-    private static final Target RECIPES = brand("recipeInfo", "https://b.example/r", "en");
+    private static final LinkTarget PAGE =
+            LinkTarget.own("verificationService", "/01/1/21/2", "Check", List.of("en", "zh-CN"), "text/html");
+    private static final LinkTarget ENGLISH = brand("pip", "https://b.example/en", "en");
+    private static final LinkTarget CHINESE = brand("pip", "https://b.example/zh", "zh-CN");
+    private static final LinkTarget RECIPES = brand("recipeInfo", "https://b.example/r", "en");
     private static final LinkSet LINKS = new LinkSet(List.of(
             new LinkSet.Level("/01/1/21/2", "item", List.of(PAGE)),
             new LinkSet.Level("/01/1", "product", List.of(RECIPES, ENGLISH, CHINESE))));
@@ -35,11 +35,11 @@ class LinkSetTest {
         assertThat(find("gs1:pip", ";;;q=nonsense")).isEqualTo(ENGLISH);
     }
 
-    private static Target find(String type, String languages) {
+    private static LinkTarget find(String type, String languages) {
         return LINKS.find(type, new LinkSet.Wish(languages, "")).orElseThrow();
     }
 
-    private static Target brand(String type, String address, String language) {
-        return new Target(type, address, "title", List.of(language), "", false);
+    private static LinkTarget brand(String type, String address, String language) {
+        return new LinkTarget(type, address, "title", List.of(language), "", false);
     }
 }

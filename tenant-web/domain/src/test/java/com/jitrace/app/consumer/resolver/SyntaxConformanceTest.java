@@ -43,7 +43,7 @@ class SyntaxConformanceTest {
 
     /** A function that reads a vector or refuses it. */
     private interface Reader {
-        String read(JsonObject vector) throws Misformed;
+        String read(JsonObject vector) throws Gs1SyntaxException;
     }
 
     @Test
@@ -58,10 +58,10 @@ class SyntaxConformanceTest {
                         vector -> DigitalLink.write(
                                         vector.getString("stem"),
                                         ElementString.readBracketed(vector.getString("bracketed")))
-                                .orElseThrow(() -> new Misformed("no link can be made of it"))));
+                                .orElseThrow(() -> new Gs1SyntaxException("no link can be made of it"))));
         for (JsonObject vector : vectors("uri-unescape")) {
-            assertThat(Escapes.inPath(vector.getString("in"))).isEqualTo(vector.getString("path"));
-            assertThat(Escapes.inQuery(vector.getString("in"))).isEqualTo(vector.getString("query"));
+            assertThat(PercentEncoding.inPath(vector.getString("in"))).isEqualTo(vector.getString("path"));
+            assertThat(PercentEncoding.inQuery(vector.getString("in"))).isEqualTo(vector.getString("query"));
             counts.merge("uri-unescape", 1, Integer::sum);
         }
         print(counts);
@@ -91,11 +91,11 @@ class SyntaxConformanceTest {
         print(counts);
     }
 
-    private static String parse(JsonObject vector) throws Misformed {
+    private static String parse(JsonObject vector) throws Gs1SyntaxException {
         if (DigitalLink.read(vector.getString("uri")) instanceof DigitalLink.Read read) {
             return read.link().elements().toString();
         }
-        throw new Misformed("no link");
+        throw new Gs1SyntaxException("no link");
     }
 
     private static int judge(String group, String expected, Reader reader) throws IOException {
@@ -121,7 +121,7 @@ class SyntaxConformanceTest {
     private static Optional<String> read(JsonObject vector, Reader reader) {
         try {
             return Optional.of(reader.read(vector));
-        } catch (Misformed none) {
+        } catch (Gs1SyntaxException none) {
             return Optional.empty();
         }
     }
@@ -130,18 +130,18 @@ class SyntaxConformanceTest {
     @Test
     void ourIdentifiersAreThoseOfTheSyntaxDictionary() throws IOException {
         Map<String, String[]> theirs = dictionary();
-        assertThat(Identifiers.all().keySet()).containsAll(theirs.keySet());
+        assertThat(ApplicationIdentifiers.all().keySet()).containsAll(theirs.keySet());
         Set<String> leftOut = new TreeSet<>();
-        for (Identifier ours : Identifiers.all().values()) {
+        for (ApplicationIdentifier ours : ApplicationIdentifiers.all().values()) {
             assertThat(theirs).containsKey(ours.ai());
             String[] words = theirs.getOrDefault(ours.ai(), new String[0]);
             String flags = words[1].matches("[NXYZ\\[].*") ? "" : words[1];
             assertThat(ours.endsByItself()).as(ours.ai()).isEqualTo(flags.contains("*"));
             assertThat(ours.attribute()).as(ours.ai()).isEqualTo(flags.contains("?"));
-            List<Part> parts = Arrays.stream(words)
+            List<IdentifierComponent> parts = Arrays.stream(words)
                     .skip(flags.isEmpty() ? 1 : 2)
                     .filter(word -> word.matches("\\[?[NXYZ](\\.\\.)?[0-9].*"))
-                    .map(Part::read)
+                    .map(IdentifierComponent::read)
                     .toList();
             assertThat(shape(ours.parts())).as(ours.ai()).isEqualTo(shape(parts));
             for (int i = 0; i < parts.size(); i++) {
@@ -170,11 +170,12 @@ class SyntaxConformanceTest {
         long keys = theirs.values().stream()
                 .filter(words -> Arrays.stream(words).anyMatch(word -> word.startsWith("dlpkey")))
                 .count();
-        System.out.println(
-                "resolver: GS1 syntax dictionary: " + Identifiers.all().size() + " of " + theirs.size()
-                        + " identifiers are known here, each as there; all " + keys
-                        + " primary keys are among them; checks of content left out: " + leftOut);
-        assertThat(Identifiers.all().values().stream().filter(ours -> ours.key().isPresent()))
+        System.out.println("resolver: GS1 syntax dictionary: "
+                + ApplicationIdentifiers.all().size() + " of " + theirs.size()
+                + " identifiers are known here, each as there; all " + keys
+                + " primary keys are among them; checks of content left out: " + leftOut);
+        assertThat(ApplicationIdentifiers.all().values().stream()
+                        .filter(ours -> ours.key().isPresent()))
                 .hasSize((int) keys);
     }
 
@@ -185,7 +186,7 @@ class SyntaxConformanceTest {
         int values = 0;
         try (JsonReader reader = Json.createReader(Files.newBufferedReader(TRANSLATOR))) {
             for (JsonObject row : reader.readArray().getValuesAs(JsonObject.class)) {
-                Optional<Identifier> ours = Identifiers.find(row.getString("ai"));
+                Optional<ApplicationIdentifier> ours = ApplicationIdentifiers.find(row.getString("ai"));
                 if (ours.isEmpty() || !row.containsKey("regex")) {
                     continue;
                 }
@@ -208,12 +209,12 @@ class SyntaxConformanceTest {
     private static boolean fits(String ai, String value) {
         try {
             return Element.of(ai, value).value().equals(value);
-        } catch (Misformed none) {
+        } catch (Gs1SyntaxException none) {
             return false;
         }
     }
 
-    private static String shape(List<Part> parts) {
+    private static String shape(List<IdentifierComponent> parts) {
         return parts.stream()
                 .map(part -> part.signs() + "" + part.min() + "-" + part.max() + part.optional())
                 .collect(Collectors.joining(" "));

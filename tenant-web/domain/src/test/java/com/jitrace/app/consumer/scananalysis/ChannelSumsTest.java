@@ -3,9 +3,9 @@ package com.jitrace.app.consumer.scananalysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.flow.ChannelFilter;
+import com.jitrace.app.channel.flow.ChannelViewService;
 import com.jitrace.app.channel.flow.PartnerRank;
-import com.jitrace.app.channel.flow.ReadingChannels;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.organisation.account.Role;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class ChannelSumsTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
-    private static final ReadingChannels CHANNELS = APPLICATION.the(ReadingChannels.class);
+    private static final ChannelViewService CHANNELS = APPLICATION.the(ChannelViewService.class);
     private static final List<String> CITIES = List.of("CN-4403", "CN-4401", "CN-3301", "CN-SC", "FR-GES", "IT-25", "");
     private static final List<Integer> PERIODS = List.of(1, 7, 33, 64, 90, ChannelFilter.DAYS_MAX);
     private static final int PARTNERS = 9;
@@ -56,8 +56,8 @@ class ChannelSumsTest {
             APPLICATION
                     .the(SightingRepository.Factory.class)
                     .create(Sql.of("item_index % 5 = 0"))
-                    .with(Concern.OUTSIDE)
-                    .changeTo(Concern.LOST);
+                    .with(CheckConcern.OUTSIDE)
+                    .changeTo(CheckConcern.LOST);
             APPLICATION
                     .the(SightingRepository.Factory.class)
                     .create(Sql.of("item_index % 7 = 0 AND place = 'IT-25'"))
@@ -98,10 +98,11 @@ class ChannelSumsTest {
     void sumsAreForgottenWithTheirSightings() {
         Sql old = Sql.of(
                 "SELECT COUNT(*) FROM channel_sum WHERE first_day < ?", today() - CheckBatchRepository.KEPT_DAYS);
-        store(List.of(check(1, today() - CheckBatchRepository.KEPT_DAYS - 1, new Addition.Reader("IT-25"), "IT-25")));
+        store(List.of(
+                check(1, today() - CheckBatchRepository.KEPT_DAYS - 1, new CheckIncrement.Reader("IT-25"), "IT-25")));
         assertThat(DATABASES.read(brand.id(), old::number)).isPositive();
 
-        store(List.of(check(1, today(), new Addition.Reader("FR-GES"), "FR-GES")));
+        store(List.of(check(1, today(), new CheckIncrement.Reader("FR-GES"), "FR-GES")));
 
         assertThat(DATABASES.read(brand.id(), old::number)).isZero();
         assertSumsAreRight();
@@ -110,8 +111,8 @@ class ChannelSumsTest {
     @Test
     void aCheckOfTomorrowDoesNotHideItsItemToday() {
         store(List.of(
-                check(1, today(), new Addition.Reader("IT-25"), "IT-25"),
-                check(1, today() + 1, new Addition.Reader("FR-GES"), "FR-GES")));
+                check(1, today(), new CheckIncrement.Reader("IT-25"), "IT-25"),
+                check(1, today() + 1, new CheckIncrement.Reader("FR-GES"), "FR-GES")));
 
         assertThat(brand.as(Role.BRAND_USER, () -> CHANNELS.outside(all(1))).items())
                 .isOne();
@@ -138,35 +139,42 @@ class ChannelSumsTest {
 
     /** Some have a guessed place, and some name or correct their place afterwards. */
     private void store(int count, int days) {
-        List<Check> checks = new ArrayList<>();
+        List<CountedCheck> checks = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             int item = random.nextInt(120);
             long day = today() - random.nextInt(days);
             String area = CITIES.get(random.nextInt(CITIES.size()));
             String other = CITIES.get(random.nextInt(CITIES.size() - 1));
-            Check named = check(item, day, new Addition.Reader(Areas.region(area)), area);
-            Check guessed = new Check(named.item(), day, new Addition.Reader(""), Areas.region(area), named.source());
+            CountedCheck named = check(item, day, new CheckIncrement.Reader(AreaHierarchy.region(area)), area);
+            CountedCheck guessed = new CountedCheck(
+                    named.item(), day, new CheckIncrement.Reader(""), AreaHierarchy.region(area), named.source());
             checks.addAll(
                     switch (random.nextInt(4)) {
                         case 0 -> List.of(named);
                         case 1 -> List.of(guessed);
-                        case 2 -> List.of(guessed, later(guessed, new Addition.Placed(Areas.region(other)), other));
+                        case 2 ->
+                            List.of(
+                                    guessed,
+                                    later(guessed, new CheckIncrement.Placed(AreaHierarchy.region(other)), other));
                         default ->
                             List.of(
                                     named,
-                                    later(named, new Addition.Corrected(Areas.region(other), named.location()), other));
+                                    later(
+                                            named,
+                                            new CheckIncrement.Corrected(AreaHierarchy.region(other), named.location()),
+                                            other));
                     });
         }
-        checks.sort(Comparator.comparingLong(Check::epochDay));
+        checks.sort(Comparator.comparingLong(CountedCheck::epochDay));
         store(checks);
     }
 
-    private void store(List<Check> checks) {
-        APPLICATION.the(StoringChecks.class).store(brand.id(), checks);
+    private void store(List<CountedCheck> checks) {
+        APPLICATION.the(CheckWriter.class).store(brand.id(), checks);
     }
 
-    private static Check later(Check first, Addition addition, String area) {
-        return new Check(
+    private static CountedCheck later(CountedCheck first, CheckIncrement addition, String area) {
+        return new CountedCheck(
                 first.item(),
                 first.epochDay(),
                 addition,
@@ -176,17 +184,17 @@ class ChannelSumsTest {
     }
 
     /** The first partner has the most items, but only two networks check them. */
-    private Check check(int item, long day, Addition addition, String area) {
+    private CountedCheck check(int item, long day, CheckIncrement addition, String area) {
         int partner = item % 3 == 0 ? 0 : item % PARTNERS;
         ItemWay way = new ItemWay(
                 "%032d".formatted(partner), true, "CN-4403", Set.of("CN-4403"), false, false, GoodsMark.NONE);
-        return new Check(
+        return new CountedCheck(
                 new CheckedItem(
                         brand.id(), item % 2 == 0 ? "ZZZZZ" : "11111", item, "p", "", ItemState.RELEASED, 0, way),
                 day,
                 addition,
                 "",
-                Source.of("10.1." + random.nextInt(partner == 0 ? 2 : 200) + ".1"),
+                SourceNetwork.of("10.1." + random.nextInt(partner == 0 ? 2 : 200) + ".1"),
                 CheckLocation.named(area));
     }
 

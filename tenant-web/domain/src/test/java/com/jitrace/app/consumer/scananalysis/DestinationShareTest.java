@@ -8,7 +8,7 @@ class DestinationShareTest {
 
     @Test
     void fourItemsAreNeverEnough() {
-        Thresholds keen = new Thresholds(35, 50, false, 1, 1);
+        AlertThresholds keen = new AlertThresholds(35, 50, false, 1, 1);
 
         assertThat(new DestinationShare(4, 4).isNoticeable(keen)).isFalse();
         assertThat(new DestinationShare(5, 5).isNoticeable(keen)).isTrue();

@@ -10,20 +10,20 @@ import java.util.SplittableRandom;
 /** The product's counting on a day of the past, without moving the clock that other tests share. */
 public final class SimulatedCounting {
 
-    private final CountingChecks counting;
+    private final CheckCountWorker checkCountWorker;
 
-    public SimulatedCounting(StoringChecks storing, long epochDay) {
+    public SimulatedCounting(CheckWriter checkWriter, long epochDay) {
         Clock clock = Clock.fixed(Instant.EPOCH.plus(Duration.ofDays(epochDay)), ZoneOffset.UTC);
-        counting = new CountingChecks(storing, clock, new SplittableRandom(epochDay));
+        checkCountWorker = new CheckCountWorker(checkWriter, clock, new SplittableRandom(epochDay));
     }
 
-    public void count(CheckedItem item, Visit visit, CheckLocation location) {
-        counting.count(item, visit, location);
+    public void count(CheckedItem item, PageVisit visit, CheckLocation location) {
+        checkCountWorker.count(item, visit, location);
     }
 
     /** Stores all that was counted. */
     public void write() throws InterruptedException {
-        while (counting.writeNext(0)) {
+        while (checkCountWorker.writeNext(0)) {
             // the next group
         }
     }

@@ -19,14 +19,14 @@ final class SimulatedItem {
     private static final CheckedItem UNRELEASED = item(ItemState.ISSUED);
     private static final CheckedItem RELEASED = item(ItemState.RELEASED);
 
-    record PageView(double day, long subnet, int browser, int region, Optional<Addition.HiddenCode> typed) {}
+    record PageView(double day, long subnet, int browser, int region, Optional<CheckIncrement.HiddenCode> typed) {}
 
     /**
      * What the product made of the visits.
      *
      * @param viewsToAlert since the first copy was on sale; {@link Integer#MAX_VALUE} without an alert
      */
-    record Outcome(Level highest, int viewsToAlert) {}
+    record Outcome(SuspicionLevel highest, int viewsToAlert) {}
 
     final List<PageView> views = new ArrayList<>();
 
@@ -54,25 +54,25 @@ final class SimulatedItem {
 
     /** Gives the visits to the product's own devices and score, as its page does: first without a place, then with it. */
     Outcome judged() {
-        Devices devices = new Devices(new SplittableRandom(0));
-        History history = History.NONE;
-        Level highest = Level.NONE;
+        RepeatedLoadFilter devices = new RepeatedLoadFilter(new SplittableRandom(0));
+        CheckHistory history = CheckHistory.NONE;
+        SuspicionLevel highest = SuspicionLevel.NONE;
         int ofCopies = 0;
         int toAlert = Integer.MAX_VALUE;
         for (PageView view :
                 views.stream().sorted(Comparator.comparingDouble(PageView::day)).toList()) {
             long day = 20_000 + (long) Math.floor(view.day());
-            Visit visit = new Visit(address(view), "browser " + view.browser(), true);
-            for (Addition addition : additions(devices, day, view, visit)) {
+            PageVisit visit = new PageVisit(address(view), "browser " + view.browser(), true);
+            for (CheckIncrement addition : additions(devices, day, view, visit)) {
                 history = history.plus(
-                        new Check(view.day() < 0 ? UNRELEASED : RELEASED, day, addition, "", visit.source()),
+                        new CountedCheck(view.day() < 0 ? UNRELEASED : RELEASED, day, addition, "", visit.source()),
                         sourceHash(view),
-                        Thresholds.DEFAULT);
+                        AlertThresholds.DEFAULT);
             }
-            Score score = history.score();
+            SuspicionScore score = history.score();
             highest = score.level().compareTo(highest) > 0 ? score.level() : highest;
             ofCopies += view.day() >= firstCopy ? 1 : 0;
-            toAlert = ofCopies > 0 && score.level() != Level.NONE ? Math.min(toAlert, ofCopies) : toAlert;
+            toAlert = ofCopies > 0 && score.level() != SuspicionLevel.NONE ? Math.min(toAlert, ofCopies) : toAlert;
         }
         return new Outcome(highest, toAlert);
     }
@@ -91,8 +91,9 @@ final class SimulatedItem {
         return new CheckedItem(new OrganisationId("0".repeat(32)), "7F3KQ", 0, "", "", stage, 0, ItemWay.UNKNOWN);
     }
 
-    private static List<Addition> additions(Devices devices, long day, PageView view, Visit visit) {
-        List<Addition> all = new ArrayList<>();
+    private static List<CheckIncrement> additions(
+            RepeatedLoadFilter devices, long day, PageView view, PageVisit visit) {
+        List<CheckIncrement> all = new ArrayList<>();
         devices.visit(day, "item", visit, CheckLocation.NONE).ifPresent(all::add);
         if (view.region() != NO_REGION) {
             devices.visit(day, "item", visit, CheckLocation.named("R-" + view.region()))

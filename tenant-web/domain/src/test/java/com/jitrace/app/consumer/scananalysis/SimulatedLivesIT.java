@@ -43,13 +43,13 @@ class SimulatedLivesIT {
     @ParameterizedTest
     @MethodSource("rates")
     void honestItemsAreSeldomAmberAndHardlyEverRed(ScanRates rates) {
-        Map<Level, Long> reached = Stream.generate(() -> new SimulatedLife(random, rates).honest())
+        Map<SuspicionLevel, Long> reached = Stream.generate(() -> new SimulatedLife(random, rates).honest())
                 .limit(HONEST_ITEMS)
                 .filter(item -> !item.views.isEmpty())
                 .collect(Collectors.groupingBy(item -> item.judged().highest(), Collectors.counting()));
-        double red = percent(reached.getOrDefault(Level.RED, 0L), HONEST_ITEMS);
-        double amber = red + percent(reached.getOrDefault(Level.AMBER, 0L), HONEST_ITEMS);
-        double alert = amber + percent(reached.getOrDefault(Level.ALERT, 0L), HONEST_ITEMS);
+        double red = percent(reached.getOrDefault(SuspicionLevel.RED, 0L), HONEST_ITEMS);
+        double amber = red + percent(reached.getOrDefault(SuspicionLevel.AMBER, 0L), HONEST_ITEMS);
+        double alert = amber + percent(reached.getOrDefault(SuspicionLevel.ALERT, 0L), HONEST_ITEMS);
 
         say(
                 "scanning %s, %d honest items: alert %.2f %%, amber %.3f %%, red %.4f %%",
@@ -168,8 +168,8 @@ class SimulatedLivesIT {
                 }
                 LotSightings lot = new LotSightings(placed.size(), outside.size(), abroad.size(), 0, 0, 0);
                 DestinationShare share = new DestinationShare(there.size(), placed.size());
-                if (lot.isDiverted(Thresholds.DEFAULT)
-                        || (share.reaches(Thresholds.DEFAULT)
+                if (lot.isDiverted(AlertThresholds.DEFAULT)
+                        || (share.reaches(AlertThresholds.DEFAULT)
                                 && share.standsOutFrom(DestinationShare.NONE.asUsual()))) {
                     return true;
                 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class TapReceiptTest {
     private static final TagKeys KEYS = new TagKeys(new byte[32], new Code("7F3KQXSJM1BPHGQSPCDN"));
-    private static final Tap TAP = new Tap(Tap.Result.REUSED, 7);
+    private static final TagTapStatus TAP = new TagTapStatus(TagTapStatus.Result.REUSED, 7);
     private static final String RECEIPT = TapReceipt.of(TAP, KEYS, "phone", 0);
 
     @Test
@@ -23,6 +23,6 @@ class TapReceiptTest {
                         TapReceipt.read(RECEIPT, ofAnother, "phone", 0),
                         TapReceipt.read(RECEIPT.replace("REUSED", "FRESH"), KEYS, "phone", 0),
                         TapReceipt.read("FRESH", KEYS, "phone", 0)))
-                .containsOnly(new Tap(Tap.Result.EARLIER, 0));
+                .containsOnly(new TagTapStatus(TagTapStatus.Result.EARLIER, 0));
     }
 }

@@ -2,11 +2,11 @@ package com.jitrace.app.consumer.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.testing.DatabaseWork;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -17,19 +17,19 @@ import org.junit.jupiter.api.Test;
 /** Counts the statements and rows of the requests that come most often. */
 class EverydayCostTest {
     private final TestApplication application = TestApplication.running();
-    private final Verifying verifying = application.the(Verifying.class);
+    private final VerdictService verdictService = application.the(VerdictService.class);
     private final TestChannel channel = TestChannel.of("Counted");
 
     @Test
     void theFirstVerdictOnAnItemNeedsNoStatement() {
         String code = channel.code(5);
-        verifying.verifyToProve(Optional.empty(), channel.code(0), CheckLocation.NONE);
+        verdictService.verifyToProve(Optional.empty(), channel.code(0), CheckLocation.NONE);
 
-        DatabaseWork work = application.count(() -> assertThat(verifying
+        DatabaseWork work = application.count(() -> assertThat(verdictService
                         .verifyToProve(Optional.empty(), code, CheckLocation.NONE)
                         .verdict()
                         .state())
-                .isEqualTo(State.OPEN));
+                .isEqualTo(VerdictState.OPEN));
 
         long ofTheCounter = application.count(() -> {}).statements();
         assertThat(work.statements() - ofTheCounter).isZero();
@@ -44,11 +44,12 @@ class EverydayCostTest {
         DatabaseWork early = application.count(() -> sell(own, 1));
         IntStream.range(2, 50).forEach(item -> sell(own, item));
 
-        DatabaseWork late = application.count(() -> assertThat(sell(own, 50)).isInstanceOf(Recorded.Waiting.class));
+        DatabaseWork late =
+                application.count(() -> assertThat(sell(own, 50)).isInstanceOf(RecordingResult.Waiting.class));
 
         assertThat(late.statements() - application.count(() -> {}).statements()).isEqualTo(3);
         assertThat(late.rowsRead()).isLessThanOrEqualTo(early.rowsRead() + 5);
-        assertThat(sell(own, 25)).as("an item whose sale is pending").isInstanceOf(Recorded.NotRecorded.class);
+        assertThat(sell(own, 25)).as("an item whose sale is pending").isInstanceOf(RecordingResult.NotRecorded.class);
         application.settle();
     }
 
@@ -56,22 +57,22 @@ class EverydayCostTest {
     void manyChecksAreStoredByAsManyStatementsAsOne() {
         statementsToStoreChecks(0, 1);
         assertThat(statementsToStoreChecks(10, 40)).isEqualTo(statementsToStoreChecks(1, 2));
-        assertThat(verifying.verify(channel.code(39)).standing().checks()).isEqualTo(1);
+        assertThat(verdictService.verify(channel.code(39)).standing().checks()).isEqualTo(1);
     }
 
     private long statementsToStoreChecks(int first, int end) {
         IntStream.range(first, end)
-                .forEach(item -> verifying.check(
+                .forEach(item -> verdictService.check(
                         Optional.empty(),
                         channel.code(item),
                         CheckLocation.NONE,
-                        new Visit("127.0.0.1", "Mozilla/5.0", true)));
+                        new PageVisit("127.0.0.1", "Mozilla/5.0", true)));
         return application.count(application::deliverEvents).statements();
     }
 
-    private Recorded sell(TestChannel channel, int item) {
+    private RecordingResult sell(TestChannel channel, int item) {
         return channel.asShop(() -> application
-                .the(RecordingMovements.class)
+                .the(MovementService.class)
                 .record(new SellGoods(channel.items(item, item), TestChannel.HAMBURG)));
     }
 }

@@ -7,13 +7,13 @@ import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.channel.alert.AlertRaised;
 import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
+import com.jitrace.app.consumer.scananalysis.CheckWriter;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.scananalysis.History;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.scananalysis.SimulatedCounting;
-import com.jitrace.app.consumer.scananalysis.StoringChecks;
-import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.consumer.unsealing.Seal;
+import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -100,7 +100,7 @@ class SimulatedCityQuarterIT {
 
     /** A bottle's next scan of the day waits until its last one is stored. */
     private void live(int day, List<SimulatedDealers.Scan> scans) throws InterruptedException {
-        SimulatedCounting counting = new SimulatedCounting(APPLICATION.the(StoringChecks.class), firstDay + day);
+        SimulatedCounting counting = new SimulatedCounting(APPLICATION.the(CheckWriter.class), firstDay + day);
         Map<SimulatedDealers.Bottle, Integer> turns = new HashMap<>();
         for (List<SimulatedDealers.Scan> turn : scans.stream()
                 .collect(Collectors.groupingBy(
@@ -131,7 +131,7 @@ class SimulatedCityQuarterIT {
                         facts.status(),
                         0,
                         facts.way()),
-                new Visit(scan.address(), "Mozilla/5.0 (phone)", true),
+                new PageVisit(scan.address(), "Mozilla/5.0 (phone)", true),
                 scan.location());
     }
 
@@ -158,7 +158,8 @@ class SimulatedCityQuarterIT {
                 List.of(bottle.dealer().city()),
                 0,
                 Long.MAX_VALUE);
-        Territories territories = new Territories("brand", "baijiu", Optional.empty(), List.of(authorisation), now);
+        SalesTerritoryFinder territories =
+                new SalesTerritoryFinder("brand", "baijiu", Optional.empty(), List.of(authorisation), now);
         return new ItemFacts(
                 state,
                 bottle.ref(),
@@ -171,14 +172,14 @@ class SimulatedCityQuarterIT {
                 territories.wayOf(state, journey, false, GoodsMark.NONE),
                 territories.markets(List.of()),
                 checked.add(bottle)
-                        ? History.NONE
+                        ? CheckHistory.NONE
                         : APPLICATION.the(CheckHistoryRepository.class).of(bottle.ref(), bottle.index(), now),
                 false,
                 "",
                 false,
                 ItemLabel.NONE,
                 new Verdict.Record(1, now, now, List.of()),
-                Seal.UNWATCHED);
+                SealStatus.UNWATCHED);
     }
 
     /** Those that have become medium or strong since the last call, also if they are weak again. */

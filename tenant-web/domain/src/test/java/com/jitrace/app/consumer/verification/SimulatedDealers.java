@@ -1,9 +1,9 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.geo.Divisions;
-import com.jitrace.app.geo.Towns;
+import com.jitrace.app.geo.NearestTownFinder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -49,7 +49,9 @@ final class SimulatedDealers {
 
         /** As an alert names it. */
         String destination() {
-            return Areas.region(city).equals(Areas.region(dealer.city())) ? city : Areas.region(city);
+            return AreaHierarchy.region(city).equals(AreaHierarchy.region(dealer.city()))
+                    ? city
+                    : AreaHierarchy.region(city);
         }
     }
 
@@ -62,12 +64,13 @@ final class SimulatedDealers {
     final List<Scan> scans = new ArrayList<>();
 
     private final SplittableRandom random;
-    private final Map<String, List<Towns.Town>> towns =
-            Towns.of("CN").stream().collect(Collectors.groupingBy(Towns.Town::city));
-    private final List<String> cities = Divisions.citiesIn("CN").stream()
+    private final Map<String, List<NearestTownFinder.Town>> towns =
+            NearestTownFinder.of("CN").stream().collect(Collectors.groupingBy(NearestTownFinder.Town::city));
+    private final List<String> cities = AdministrativeDivisions.citiesIn("CN").stream()
             .filter(city -> towns.containsKey(city) && !Set.of("CN-HK", "CN-MO").contains(city))
             .toList();
-    private final Map<String, List<String>> ofProvince = cities.stream().collect(Collectors.groupingBy(Areas::region));
+    private final Map<String, List<String>> ofProvince =
+            cities.stream().collect(Collectors.groupingBy(AreaHierarchy::region));
     private final Map<String, List<String>> neighbours = new HashMap<>();
     private final int[] scannedOfLot = new int[LOTS];
 
@@ -156,8 +159,8 @@ final class SimulatedDealers {
     private CheckLocation position(String city) {
         double draw = random.nextDouble();
         if (draw < NEAREST_IS_TRUE) {
-            Towns.Town town = pick(towns.getOrDefault(city, List.of()));
-            List<String> near = new ArrayList<>(Towns.near(town.latitude(), town.longitude()));
+            NearestTownFinder.Town town = pick(towns.getOrDefault(city, List.of()));
+            List<String> near = new ArrayList<>(NearestTownFinder.near(town.latitude(), town.longitude()));
             near.remove(city);
             near.addFirst(city);
             return CheckLocation.located(near);
@@ -190,14 +193,14 @@ final class SimulatedDealers {
     private List<String> neighboursOf(String city) {
         return neighbours.computeIfAbsent(city, unknown -> {
             List<String> next = cities.stream()
-                    .filter(other -> Divisions.areNeighbours(city, other))
+                    .filter(other -> AdministrativeDivisions.areNeighbours(city, other))
                     .toList();
             return next.isEmpty() ? provinceOf(city) : next;
         });
     }
 
     private List<String> provinceOf(String city) {
-        return ofProvince.getOrDefault(Areas.region(city), List.of());
+        return ofProvince.getOrDefault(AreaHierarchy.region(city), List.of());
     }
 
     private String capitalOf(String city) {

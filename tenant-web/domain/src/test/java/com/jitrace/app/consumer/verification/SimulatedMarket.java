@@ -1,7 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.scananalysis.Source;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.consumer.scananalysis.SourceNetwork;
+import com.jitrace.app.geo.AreaHierarchy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +14,7 @@ final class SimulatedMarket {
     static final int DAYS = 90;
     static final int LOT_ITEMS = 1_000;
     static final int PALLET_ITEMS = 500;
-    static final Source HOSTILE = Source.of("192.0.2.1");
+    static final SourceNetwork HOSTILE = SourceNetwork.of("192.0.2.1");
 
     private static final int SLANDERED_LOTS = 5;
     private static final int SLANDERED_ITEMS = 30;
@@ -66,7 +66,7 @@ final class SimulatedMarket {
     record Item(Lot lot, int index, boolean inSet, boolean tester, int soldOn) {}
 
     /** One device on one day; {@code honest} is false for the buyers of a trouble's goods. */
-    record Scan(Item item, int day, String typed, String guessed, boolean honest, Source source) {}
+    record Scan(Item item, int day, String typed, String guessed, boolean honest, SourceNetwork source) {}
 
     /** The honest lots whose items the hostile source checks. */
     final List<Lot> slandered = new ArrayList<>();
@@ -97,7 +97,7 @@ final class SimulatedMarket {
     /** The hostile source checks items of an honest lot with a foreign place, and the first of them twice a day with ever other places. */
     private void slander(Lot lot) {
         slandered.add(lot);
-        String home = Areas.country(lot.market());
+        String home = AreaHierarchy.country(lot.market());
         int start = random.nextInt(DAYS - SLANDER_DAYS);
         Item first = new Item(lot, 0, false, false, DAYS);
         for (int index = 1; index <= SLANDERED_ITEMS; index++) {
@@ -110,11 +110,11 @@ final class SimulatedMarket {
     }
 
     /** Half of a place's scans come through the few networks of its carriers. */
-    private Source network(String where) {
+    private SourceNetwork network(String where) {
         int number = networks.nextBoolean()
                 ? networks.nextInt(CARRIER_NETWORKS)
                 : networks.nextInt(CARRIER_NETWORKS, 0x1_0000);
-        return new Source(where + " " + number);
+        return new SourceNetwork(where + " " + number);
     }
 
     /** A trouble has the first items of its lots. Diverted goods come from one lot, or from two of one partner. */
@@ -179,7 +179,8 @@ final class SimulatedMarket {
             guessed = chance(0.6) ? other(VPN_EXITS, where) : foreign(where);
         }
         if (day < DAYS) {
-            scans.add(new Scan(item, day, chance(TYPED) ? where : "", Areas.country(guessed), honest, network(where)));
+            scans.add(new Scan(
+                    item, day, chance(TYPED) ? where : "", AreaHierarchy.country(guessed), honest, network(where)));
         }
     }
 

@@ -8,15 +8,15 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.channel.alert.Strength;
-import com.jitrace.app.consumer.scananalysis.Addition;
-import com.jitrace.app.consumer.scananalysis.Check;
+import com.jitrace.app.channel.alert.AlertStrength;
+import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
+import com.jitrace.app.consumer.scananalysis.CheckIncrement;
+import com.jitrace.app.consumer.scananalysis.CheckWriter;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.scananalysis.History;
-import com.jitrace.app.consumer.scananalysis.StoringChecks;
-import com.jitrace.app.consumer.unsealing.Seal;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.consumer.scananalysis.CountedCheck;
+import com.jitrace.app.consumer.unsealing.SealStatus;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.mark.GoodsMark;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
@@ -24,7 +24,7 @@ import com.jitrace.app.goods.mark.GoodsMarked;
 import com.jitrace.app.goods.mark.MarkedGoods;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -107,7 +107,7 @@ class SimulatedQuarterIT {
                                 Collectors.counting())));
         assertThat(slanders)
                 .hasSizeGreaterThanOrEqualTo(market.slandered.size())
-                .noneMatch(alert -> alert.finding().strength() == Strength.STRONG);
+                .noneMatch(alert -> alert.finding().strength() == AlertStrength.STRONG);
         assertThat(honestWarnings * 1_000L).isLessThanOrEqualTo(honest);
         assertThat(causeless).hasSizeLessThanOrEqualTo(5 * MONTHS);
         assertThat(missed).hasSizeLessThanOrEqualTo(2);
@@ -124,7 +124,7 @@ class SimulatedQuarterIT {
                         scan -> turns.merge(scan.item(), 1, Integer::sum), TreeMap::new, Collectors.toList()))
                 .values()) {
             APPLICATION
-                    .the(StoringChecks.class)
+                    .the(CheckWriter.class)
                     .store(
                             brand.id(),
                             databases.readOnly(
@@ -138,7 +138,7 @@ class SimulatedQuarterIT {
 
     private void markStolen(SimulatedMarket.Lot lot) {
         lossIds.put(lot, databases.inTransaction(brand.id(), () -> {
-            APPLICATION.the(Events.class).publish(new GoodsMarked(lot.ref()));
+            APPLICATION.the(EventPublisher.class).publish(new GoodsMarked(lot.ref()));
             return APPLICATION
                     .the(GoodsMarkRepository.class)
                     .add(
@@ -147,7 +147,7 @@ class SimulatedQuarterIT {
         }));
     }
 
-    private Check answer(SimulatedMarket.Scan scan) {
+    private CountedCheck answer(SimulatedMarket.Scan scan) {
         ItemFacts facts = facts(scan);
         String colour = SimulatedVerdicts.colour(facts, CheckLocation.named(scan.typed()));
         honestWarnings += scan.honest() && (colour.equals("amber") || colour.equals("red")) ? 1 : 0;
@@ -156,7 +156,7 @@ class SimulatedQuarterIT {
                 .as("green for %s", scan)
                 .isFalse();
         String ref = scan.item().lot().ref();
-        return new Check(
+        return new CountedCheck(
                 new CheckedItem(
                         brand.id(),
                         ref,
@@ -167,7 +167,7 @@ class SimulatedQuarterIT {
                         facts.saleLeaf(),
                         facts.way()),
                 firstDay + scan.day(),
-                new Addition.Reader(scan.typed()),
+                new CheckIncrement.Reader(scan.typed()),
                 scan.guessed(),
                 scan.source());
     }
@@ -185,7 +185,7 @@ class SimulatedQuarterIT {
                                 : new ItemState.Custody("brand", lot.partner(), ""));
         List<Verdict.Step> journey =
                 List.of(lot.isRecorded() ? step(sold ? "sell" : "receive", lot.market()) : step("ship", "FR-CVL"));
-        Territories territories = new Territories(
+        SalesTerritoryFinder territories = new SalesTerritoryFinder(
                 "brand",
                 "cream",
                 Optional.empty(),
@@ -195,7 +195,7 @@ class SimulatedQuarterIT {
                         lot.partner(),
                         List.of("sell"),
                         List.of("*"),
-                        List.of(Areas.country(lot.market())),
+                        List.of(AreaHierarchy.country(lot.market())),
                         0,
                         Long.MAX_VALUE)),
                 now);
@@ -218,20 +218,20 @@ class SimulatedQuarterIT {
                         stolen ? GoodsMark.STOLEN : item.tester() ? GoodsMark.TESTER : GoodsMark.NONE),
                 territories.markets(List.of()),
                 checked.add(item)
-                        ? History.NONE
+                        ? CheckHistory.NONE
                         : APPLICATION.the(CheckHistoryRepository.class).of(lot.ref(), item.index(), now),
                 false,
                 "Gift set",
                 false,
                 ItemLabel.NONE,
                 new Verdict.Record(1, now, now, List.of()),
-                Seal.UNWATCHED);
+                SealStatus.UNWATCHED);
     }
 
     private static Verdict.Step step(String act, String region) {
         return new Verdict.Step(
                 new ItemEvent(new ItemEvent.Id(1, 0), "", 0, 0, act, "", "")
-                        .at(new ItemEvent.Circumstances(0, Areas.country(region), region, ""), 1, 1),
+                        .at(new ItemEvent.Circumstances(0, AreaHierarchy.country(region), region, ""), 1, 1),
                 "",
                 true,
                 LocalDate.EPOCH);

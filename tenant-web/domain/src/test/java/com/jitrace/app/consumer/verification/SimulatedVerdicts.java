@@ -12,7 +12,7 @@ final class SimulatedVerdicts {
     /** The colour of the page that a consumer reads there. */
     static String colour(ItemFacts facts, CheckLocation location) {
         VerdictRules rules = VerdictRules.of(facts, location);
-        return Variant.of(new Verdict(
+        return VerdictVariant.of(new Verdict(
                         rules.state(),
                         "",
                         Optional.empty(),

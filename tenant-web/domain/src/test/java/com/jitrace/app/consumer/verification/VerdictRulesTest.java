@@ -2,13 +2,13 @@ package com.jitrace.app.consumer.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.scananalysis.Cause;
+import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CodeMark;
-import com.jitrace.app.consumer.scananalysis.History;
-import com.jitrace.app.consumer.scananalysis.Level;
-import com.jitrace.app.consumer.scananalysis.Score;
-import com.jitrace.app.consumer.scananalysis.Voices;
-import com.jitrace.app.consumer.unsealing.Seal;
+import com.jitrace.app.consumer.scananalysis.ScoreCause;
+import com.jitrace.app.consumer.scananalysis.SourceContributions;
+import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
+import com.jitrace.app.consumer.scananalysis.SuspicionScore;
+import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.geo.CheckLocation;
@@ -30,15 +30,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VerdictRulesTest {
     private static final Verdict.Recall RECALL = new Verdict.Recall("batch", "7F3KQ", "glass", "bring it back");
     private static final Verdict.Sale SALE = new Verdict.Sale("2026-11-23", "Hamburg", "DE-HH");
-    private static final History WORN = new History(
+    private static final CheckHistory WORN = new CheckHistory(
             12,
             List.of("DE-HH", "DE-BE"),
             "2026-10",
-            History.NONE.sinceSale(),
-            new Score(Map.of(Cause.READER, 60.0), Score.ZERO.day(), List.of(), 2, 0, Level.AMBER),
+            CheckHistory.NONE.sinceSale(),
+            new SuspicionScore(
+                    Map.of(ScoreCause.READER, 60.0), SuspicionScore.ZERO.day(), List.of(), 2, 0, SuspicionLevel.AMBER),
             CodeMark.NONE,
             0,
-            Voices.NONE);
+            SourceContributions.NONE);
     private static final long NOW = 1_790_000_000_000L;
 
     private String status = ItemState.RELEASED;
@@ -46,7 +47,7 @@ class VerdictRulesTest {
     private Optional<Verdict.Recall> recall = Optional.empty();
     private List<Verdict.Step> journey = List.of(step("release", "FR-GES"));
     private List<CertifiedAuthorisation> sellers = List.of();
-    private History history = History.NONE;
+    private CheckHistory history = CheckHistory.NONE;
     private Optional<ProductData> sheet = Optional.empty();
     private List<ShownPart> inside = List.of();
     private String holder = "brand";
@@ -60,17 +61,17 @@ class VerdictRulesTest {
     @Test
     void anItemThatWasOnlyIssuedIsNotReleased() {
         status = ItemState.ISSUED;
-        assertThat(judge("").state()).isEqualTo(State.NOT_RELEASED);
+        assertThat(judge("").state()).isEqualTo(VerdictState.NOT_RELEASED);
         status = "";
         assertThat(judge("").state())
                 .as("the brand's model has not come to its batch yet")
-                .isEqualTo(State.NOT_RELEASED);
+                .isEqualTo(VerdictState.NOT_RELEASED);
     }
 
     @Test
     void aPartThatWasBuiltIntoSomethingIsNotOfferedAlone() {
         status = ItemState.CONSUMED;
-        assertThat(judge("").state()).isEqualTo(State.MISMATCH);
+        assertThat(judge("").state()).isEqualTo(VerdictState.MISMATCH);
         assertThat(judge("").reasons())
                 .anyMatch(reason ->
                         reason.answer() == Answer.DIFFERS && reason.detail().equals("status.consumed"));
@@ -78,23 +79,23 @@ class VerdictRulesTest {
 
     @Test
     void noGreenWhileThePlaceIsOpen() {
-        assertThat(judge("").state()).isEqualTo(State.OPEN);
+        assertThat(judge("").state()).isEqualTo(VerdictState.OPEN);
     }
 
     @Test
     void thePlaceWhereTheItemWasLastRecordedFits() {
         journey = List.of(step("release", "FR-GES"), step("receive", "DE-HH"));
         heldIn("SE");
-        assertThat(judge("DE-HH").state()).isEqualTo(State.MATCH);
-        assertThat(judge("FR-GES").state()).isEqualTo(State.MISMATCH);
+        assertThat(judge("DE-HH").state()).isEqualTo(VerdictState.MATCH);
+        assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.MISMATCH);
     }
 
     @Test
     void aRegionWhereASellerIsAuthorisedFits() {
         sellers = List.of(new CertifiedAuthorisation(
                 "a", "b", "c", List.of("sell"), List.of("*"), List.of("SE"), 0, Long.MAX_VALUE));
-        assertThat(judge("SE-AB").state()).isEqualTo(State.MATCH);
-        assertThat(judge("US-NY").state()).isEqualTo(State.OPEN);
+        assertThat(judge("SE-AB").state()).isEqualTo(VerdictState.MATCH);
+        assertThat(judge("US-NY").state()).isEqualTo(VerdictState.OPEN);
     }
 
     @Test
@@ -102,23 +103,23 @@ class VerdictRulesTest {
         journey = List.of(step("release", ""));
         sheet = Optional.of(new ProductData(
                 "Red", "", Map.of(), List.of(), List.of(), List.of(new ProductData.Vendor("Shop", "JP-13", "", ""))));
-        assertThat(judge("JP-13").state()).isEqualTo(State.MATCH);
-        assertThat(judge("US-NY").state()).isEqualTo(State.OPEN);
+        assertThat(judge("JP-13").state()).isEqualTo(VerdictState.MATCH);
+        assertThat(judge("US-NY").state()).isEqualTo(VerdictState.OPEN);
     }
 
     @Test
     void nothingRecordedAboutPlacesLeavesTheCheckOpen() {
         journey = List.of(step("release", ""));
-        assertThat(judge("US-NY").state()).isEqualTo(State.OPEN);
+        assertThat(judge("US-NY").state()).isEqualTo(VerdictState.OPEN);
     }
 
     @Test
     void aSoldItemMayBeAnywhere() {
         status = ItemState.SOLD;
         sale = Optional.of(SALE);
-        assertThat(judge("").state()).isEqualTo(State.SOLD);
-        assertThat(judge("DE-HH").state()).isEqualTo(State.SOLD);
-        assertThat(judge("US-NY").state()).isEqualTo(State.SOLD);
+        assertThat(judge("").state()).isEqualTo(VerdictState.SOLD);
+        assertThat(judge("DE-HH").state()).isEqualTo(VerdictState.SOLD);
+        assertThat(judge("US-NY").state()).isEqualTo(VerdictState.SOLD);
         assertThat(said("US-NY", Question.PLACE)).isEqualTo("NOT_CHECKED place.sold-elsewhere");
     }
 
@@ -129,7 +130,7 @@ class VerdictRulesTest {
         journey = List.of(step("receive", "CN-SC"));
 
         assertThat(said("CN-CQ", Question.PLACE)).isEqualTo("FITS place.market");
-        assertThat(judge("CN-GD").state()).isEqualTo(State.MISMATCH);
+        assertThat(judge("CN-GD").state()).isEqualTo(VerdictState.MISMATCH);
         assertThat(List.of("CN-GD", "CN-BJ", "JP-13"))
                 .as("another dealer's region, the same country, a market abroad")
                 .allSatisfy(region -> assertThat(said(region, Question.PLACE)).isEqualTo("DIFFERS place.other-region"));
@@ -140,8 +141,8 @@ class VerdictRulesTest {
     void aNationwideOnlineShopCoversItsCountryForItemsAtTheBrand() {
         sheet = Optional.of(new ProductData(
                 "Red", "", Map.of(), List.of(), List.of(), List.of(new ProductData.Vendor("Shop", "CN", "", ""))));
-        assertThat(judge("CN-BJ").state()).isEqualTo(State.MATCH);
-        assertThat(judge("JP-13").state()).isEqualTo(State.OPEN);
+        assertThat(judge("CN-BJ").state()).isEqualTo(VerdictState.MATCH);
+        assertThat(judge("JP-13").state()).isEqualTo(VerdictState.OPEN);
 
         sellers = List.of(seller("sichuan", "CN-SC"));
         holder = "sichuan";
@@ -151,11 +152,11 @@ class VerdictRulesTest {
     @Test
     void missingGoodsAndThoseOfAnEndedPartnerAreNeverGreen() {
         holder = "former";
-        assertThat(judge("FR-GES").state()).isEqualTo(State.OPEN);
+        assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.OPEN);
         assertThat(said("FR-GES", Question.STATUS)).isEqualTo("NOT_CHECKED status.partner-ended");
 
         missing = true;
-        assertThat(judge("FR-GES").state()).isEqualTo(State.MISMATCH);
+        assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.MISMATCH);
         assertThat(said("", Question.STATUS)).isEqualTo("DIFFERS status.missing");
     }
 
@@ -171,9 +172,11 @@ class VerdictRulesTest {
         "AMBER, 0, EXPLAINED,       REPEATED, DIFFERS history.repeated"
     })
     void theHistoryFollowsTheLevelAndTheBrandsMark(
-            Level level, int secondClaims, CodeMark mark, State state, String reason) {
-        Score score = new Score(WORN.score().points(), Score.ZERO.day(), List.of(), 2, secondClaims, level);
-        history = new History(12, List.of(), "2026-10", WORN.sinceSale(), score, mark, 0, Voices.NONE);
+            SuspicionLevel level, int secondClaims, CodeMark mark, VerdictState state, String reason) {
+        SuspicionScore score =
+                new SuspicionScore(WORN.score().points(), SuspicionScore.ZERO.day(), List.of(), 2, secondClaims, level);
+        history =
+                new CheckHistory(12, List.of(), "2026-10", WORN.sinceSale(), score, mark, 0, SourceContributions.NONE);
 
         assertThat(judge("FR-GES").state()).isEqualTo(state);
         assertThat(said("FR-GES", Question.HISTORY)).isEqualTo(reason);
@@ -182,16 +185,16 @@ class VerdictRulesTest {
     @Test
     void theBrandsOwnStockFitsInItsHomeMarket() {
         sellers = List.of(seller("abroad", "ES"));
-        assertThat(judge("FR-IDF").state()).isEqualTo(State.MATCH);
+        assertThat(judge("FR-IDF").state()).isEqualTo(VerdictState.MATCH);
         journey = List.of(step("release", ""));
-        assertThat(judge("FR-IDF").state()).isEqualTo(State.OPEN);
+        assertThat(judge("FR-IDF").state()).isEqualTo(VerdictState.OPEN);
         homes = List.of("FR");
-        assertThat(judge("FR-IDF").state()).isEqualTo(State.MATCH);
+        assertThat(judge("FR-IDF").state()).isEqualTo(VerdictState.MATCH);
     }
 
     @ParameterizedTest
     @CsvSource({"ES-CT,ES-B,MATCH", "IT-MI,IT-25,MATCH", "ES,ES,MATCH", "ES-CT,ES-M,MISMATCH", "ES,FR,MISMATCH"})
-    void aTerritoryCoversItsProvinces(String territory, String place, State state) {
+    void aTerritoryCoversItsProvinces(String territory, String place, VerdictState state) {
         heldIn(territory);
         assertThat(judge(place).state()).isEqualTo(state);
     }
@@ -199,19 +202,20 @@ class VerdictRulesTest {
     @Test
     void nothingIsGreenAgainstACountAnAlertOrALoss() {
         history = checked(9, CodeMark.NONE);
-        assertThat(judge("FR-GES").state()).isEqualTo(State.MATCH);
+        assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.MATCH);
         history = checked(10, CodeMark.NONE);
-        assertThat(judge("FR-GES").state()).isEqualTo(State.OPEN);
+        assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.OPEN);
         history = checked(10, CodeMark.EXPLAINED);
-        assertThat(judge("FR-GES").state()).isEqualTo(State.MATCH);
+        assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.MATCH);
         doubted = true;
         assertThat(said("FR-GES", Question.HISTORY)).isEqualTo("NOT_CHECKED history.under-review");
         goodsMark = GoodsMark.LOST;
-        assertThat(judge("FR-GES").state()).isEqualTo(State.MISMATCH);
+        assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.MISMATCH);
     }
 
-    private static History checked(int times, CodeMark mark) {
-        return new History(times, List.of(), "2026-10", WORN.sinceSale(), Score.ZERO, mark, 0, Voices.NONE);
+    private static CheckHistory checked(int times, CodeMark mark) {
+        return new CheckHistory(
+                times, List.of(), "2026-10", WORN.sinceSale(), SuspicionScore.ZERO, mark, 0, SourceContributions.NONE);
     }
 
     private void heldIn(String territory) {
@@ -239,14 +243,14 @@ class VerdictRulesTest {
         retired = true;
         for (String each : List.of(ItemState.ISSUED, ItemState.RELEASED, ItemState.SOLD, ItemState.CANCELLED)) {
             status = each;
-            assertThat(judge("US-NY").state()).isEqualTo(State.RECALLED);
+            assertThat(judge("US-NY").state()).isEqualTo(VerdictState.RECALLED);
         }
     }
 
     @Test
     void aCancelledCodeSaysSoBeforeItsPlaceIsCompared() {
         status = ItemState.CANCELLED;
-        assertThat(judge("US-NY").state()).isEqualTo(State.CANCELLED);
+        assertThat(judge("US-NY").state()).isEqualTo(VerdictState.CANCELLED);
     }
 
     @Test
@@ -254,31 +258,31 @@ class VerdictRulesTest {
         retired = true;
         for (String each : List.of(ItemState.ISSUED, ItemState.RELEASED, ItemState.CANCELLED)) {
             status = each;
-            assertThat(judge("US-NY").state()).isEqualTo(State.RETIRED);
+            assertThat(judge("US-NY").state()).isEqualTo(VerdictState.RETIRED);
         }
         status = ItemState.SOLD;
-        assertThat(judge("").state()).isEqualTo(State.SOLD);
+        assertThat(judge("").state()).isEqualTo(VerdictState.SOLD);
     }
 
     @Test
     void aWornOutCodeIsRepeatedForEveryReaderAndOnlyASaleOrAWrongPlaceComeBefore() {
         heldIn("FR");
         history = WORN;
-        assertThat(judge("").state()).isEqualTo(State.REPEATED);
-        assertThat(judge("FR-GES").state()).isEqualTo(State.REPEATED);
-        assertThat(judge("US-NY").state()).isEqualTo(State.MISMATCH);
+        assertThat(judge("").state()).isEqualTo(VerdictState.REPEATED);
+        assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.REPEATED);
+        assertThat(judge("US-NY").state()).isEqualTo(VerdictState.MISMATCH);
         status = ItemState.SOLD;
         sale = Optional.of(SALE);
-        assertThat(judge("").state()).isEqualTo(State.SOLD);
+        assertThat(judge("").state()).isEqualTo(VerdictState.SOLD);
     }
 
     @Test
     void afterTenMinutesWithoutABlockNothingIsGreen() {
         age = Verdict.Record.STALE_MILLIS - 1;
-        assertThat(judge("FR-GES").state()).isEqualTo(State.MATCH);
+        assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.MATCH);
         age = Verdict.Record.STALE_MILLIS;
         VerdictRules judgement = judge("FR-GES");
-        assertThat(judgement.state()).isEqualTo(State.OPEN);
+        assertThat(judgement.state()).isEqualTo(VerdictState.OPEN);
         assertThat(judgement.reasons()).anySatisfy(reason -> {
             assertThat(reason.answer()).isEqualTo(Answer.NOT_CHECKED);
             assertThat(reason.detail()).isEqualTo("status.stale");
@@ -291,7 +295,9 @@ class VerdictRulesTest {
         for (ShownPart.Condition condition : ShownPart.Condition.values()) {
             inside = List.of(part(ShownPart.Condition.IN_ORDER), part(condition));
             boolean inOrder = condition == ShownPart.Condition.IN_ORDER;
-            assertThat(judge("FR-GES").state()).as(condition.name()).isEqualTo(inOrder ? State.MATCH : State.OPEN);
+            assertThat(judge("FR-GES").state())
+                    .as(condition.name())
+                    .isEqualTo(inOrder ? VerdictState.MATCH : VerdictState.OPEN);
         }
         inside = List.of(part(ShownPart.Condition.HELD), part(ShownPart.Condition.RECALLED));
         assertThat(judge("FR-GES").reasons())
@@ -300,7 +306,7 @@ class VerdictRulesTest {
                 .doesNotContain("status.part-held", "status.released");
         status = ItemState.SOLD;
         sale = Optional.of(SALE);
-        assertThat(judge("DE-HH").state()).isEqualTo(State.SOLD);
+        assertThat(judge("DE-HH").state()).isEqualTo(VerdictState.SOLD);
     }
 
     private static ShownPart part(ShownPart.Condition condition) {
@@ -317,7 +323,7 @@ class VerdictRulesTest {
     private VerdictRules judge(String region) {
         ItemState state = ItemState.UNTOLD.withStatus(status).withCustodian(holder);
         Verdict.Record record = new Verdict.Record(1, NOW - age, NOW, List.of());
-        Territories territories = new Territories("brand", "product", sheet, sellers, NOW);
+        SalesTerritoryFinder territories = new SalesTerritoryFinder("brand", "product", sheet, sellers, NOW);
         ItemFacts facts = new ItemFacts(
                 state,
                 "",
@@ -335,7 +341,7 @@ class VerdictRulesTest {
                 false,
                 ItemLabel.NONE,
                 record,
-                Seal.UNWATCHED);
+                SealStatus.UNWATCHED);
         return VerdictRules.of(facts, CheckLocation.named(region));
     }
 

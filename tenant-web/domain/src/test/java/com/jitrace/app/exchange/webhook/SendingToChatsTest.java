@@ -3,19 +3,19 @@ package com.jitrace.app.exchange.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.mail.MailSettings;
-import com.jitrace.app.organisation.notification.Addressees;
 import com.jitrace.app.organisation.notification.Notification;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
 import com.jitrace.app.organisation.notification.NotificationTopic;
 import com.jitrace.app.organisation.notification.Notifier;
-import com.jitrace.app.organisation.notification.Notifying;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.NoticeReceived;
-import com.jitrace.app.supply.quality.Severity;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.Language;
@@ -36,19 +36,20 @@ class SendingToChatsTest {
     private static final TestOrganisation BRAND =
             TestOrganisation.brand(APPLICATION, "Chatting").shared();
     private static final AtomicLong KEYS = new AtomicLong();
-    private static final Addressees STAFF = Addressees.roles(Role.BRAND_ADMIN, Role.BRAND_USER);
+    private static final NotificationRecipients STAFF = NotificationRecipients.roles(Role.BRAND_ADMIN, Role.BRAND_USER);
     private static final String LINK = "/console/home.xhtml";
 
-    private final ManagingWebhooks managing = APPLICATION.the(ManagingWebhooks.class);
-    private final ListingWebhooks listing = APPLICATION.the(ListingWebhooks.class);
+    private final WebhookService webhookService = APPLICATION.the(WebhookService.class);
+    private final WebhookLogService webhookLogService = APPLICATION.the(WebhookLogService.class);
     private final String site = APPLICATION.the(MailSettings.class).site();
     private final List<TestChat> chats = new ArrayList<>();
     private String id = "";
 
     @AfterEach
     void close() {
-        asAdmin(listing::all)
-                .forEach(one -> asAdmin(() -> managing.delete(one.webhook().id())));
+        asAdmin(webhookLogService::all)
+                .forEach(
+                        one -> asAdmin(() -> webhookService.delete(one.webhook().id())));
         chats.forEach(TestChat::close);
     }
 
@@ -58,7 +59,9 @@ class SendingToChatsTest {
         TestChat chat = add(format, Language.CHINESE);
         StoredEvent event = event();
         for (int delivery = 0; delivery < 2; delivery++) {
-            APPLICATION.the(Notifying.class).send(BRAND.id(), event, STAFF.get("quality.told", "Kugel · L7", LINK));
+            APPLICATION
+                    .the(NotificationCreator.class)
+                    .send(BRAND.id(), event, STAFF.get("quality.told", "Kugel · L7", LINK));
             pass(ChatAccess.PAUSE);
         }
         assertThat(chat.take()).containsExactly("[JiTrace] 供应商的质量通知：Kugel · L7\n" + site + LINK);
@@ -91,7 +94,7 @@ class SendingToChatsTest {
         assertThat(states()).containsExactly(LoggedMessage.State.PENDING);
 
         APPLICATION.clock().move(Duration.ofHours(2));
-        assertThat(asAdmin(() -> managing.change(id, form(chat, chat.url(), Language.ENGLISH))))
+        assertThat(asAdmin(() -> webhookService.change(id, form(chat, chat.url(), Language.ENGLISH))))
                 .isEmpty();
         APPLICATION.sendWebhooks();
         assertThat(chat.take()).singleElement().asString().contains("L8");
@@ -135,17 +138,18 @@ class SendingToChatsTest {
         TestChat all = add(ChatFormat.SLACK, Language.ENGLISH);
         TestChat supply = new TestChat(ChatFormat.WECOM, APPLICATION.clock());
         chats.add(supply);
-        asAdmin(() -> managing.add(new ChatForm(
+        asAdmin(() -> webhookService.add(new ChatForm(
                 "",
                 supply.url(),
                 "",
                 new ChatSettings(ChatFormat.WECOM, Language.ENGLISH, List.of(NotificationTopic.SUPPLY)))));
-        send(Addressees.person(BRAND.person(Role.BRAND_ADMIN).accountId()).get("quality.answered", "personal", LINK));
+        send(NotificationRecipients.person(BRAND.person(Role.BRAND_ADMIN).accountId())
+                .get("quality.answered", "personal", LINK));
         send(STAFF.get("security.end", "security", LINK));
         send(STAFF.get("ownkey.lost", "", LINK));
         send(STAFF.get(Notification.DAILY_ALERT, "COPIED_CODE daily", LINK));
         APPLICATION
-                .the(Notifying.class)
+                .the(NotificationCreator.class)
                 .send(TestOrganisation.operator(APPLICATION).id(), event(), STAFF.get("quality.told", "foreign", LINK));
         tell("quality");
         send(STAFF.get("despatch.differs", "DN-1", LINK));
@@ -159,8 +163,10 @@ class SendingToChatsTest {
     void aCriticalNoticeSaysSoAndAnOlderEventHasNoSeverity() {
         TestChat chat = add(ChatFormat.FEISHU, Language.ENGLISH);
         APPLICATION.the(Databases.class).inTransaction(BRAND.id(), () -> {
-            APPLICATION.the(Events.class).publish(new NoticeReceived("a".repeat(32), "Kugel", "L9", Severity.CRITICAL));
-            APPLICATION.the(Events.class).publish(new NoticeReceived("b".repeat(32), "Kugel", "L10", null));
+            APPLICATION
+                    .the(EventPublisher.class)
+                    .publish(new NoticeReceived("a".repeat(32), "Kugel", "L9", FaultSeverity.CRITICAL));
+            APPLICATION.the(EventPublisher.class).publish(new NoticeReceived("b".repeat(32), "Kugel", "L10", null));
             return true;
         });
         APPLICATION.deliverEvents();
@@ -175,11 +181,11 @@ class SendingToChatsTest {
     @Test
     void whatComesWhileItIsOffIsSentAfterwards() {
         TestChat chat = add(ChatFormat.TEAMS, Language.ENGLISH);
-        asAdmin(() -> managing.switchOff(id));
+        asAdmin(() -> webhookService.switchOff(id));
         tell("L11");
         pass(Duration.ofMinutes(1));
         assertThat(chat.calls()).isZero();
-        asAdmin(() -> managing.switchOn(id));
+        asAdmin(() -> webhookService.switchOn(id));
         APPLICATION.sendWebhooks();
         assertThat(chat.take()).singleElement().asString().contains("L11");
     }
@@ -189,7 +195,7 @@ class SendingToChatsTest {
     void aChangeKeepsAddressAndSecretUnlessTheAddressIsNew(ChatFormat format) {
         TestChat chat = add(format, Language.ENGLISH);
         ChatSettings chinese = form(chat, "", Language.CHINESE).settings();
-        assertThat(asAdmin(() -> managing.change(id, new ChatForm("质量群", "", "", chinese))))
+        assertThat(asAdmin(() -> webhookService.change(id, new ChatForm("质量群", "", "", chinese))))
                 .isEmpty();
         assertThat(test().succeeded()).isTrue();
         assertThat(chat.take())
@@ -197,7 +203,7 @@ class SendingToChatsTest {
                 .asString()
                 .contains("测试消息", site + "/console/connections.xhtml?id=" + id);
 
-        assertThat(asAdmin(() -> managing.change(id, new ChatForm("质量群", chat.url(), "", chinese))))
+        assertThat(asAdmin(() -> webhookService.change(id, new ChatForm("质量群", chat.url(), "", chinese))))
                 .isEmpty();
         assertThat(test()).satisfies(attempt -> {
             assertThat(attempt.status()).isEqualTo(200);
@@ -223,7 +229,7 @@ class SendingToChatsTest {
     private TestChat add(ChatFormat format, Language language) {
         TestChat chat = new TestChat(format, APPLICATION.clock());
         chats.add(chat);
-        id = ((ManagingWebhooks.Added) asAdmin(() -> managing.add(form(chat, chat.url(), language)))).id();
+        id = ((WebhookService.Added) asAdmin(() -> webhookService.add(form(chat, chat.url(), language)))).id();
         return chat;
     }
 
@@ -236,12 +242,14 @@ class SendingToChatsTest {
     }
 
     private WebhookAttempt test() {
-        return asAdmin(() -> APPLICATION.the(ResendingMessages.class).test(id)).orElseThrow();
+        return asAdmin(() -> APPLICATION.the(WebhookResendService.class).test(id))
+                .orElseThrow();
     }
 
     private List<LoggedMessage> log() {
-        return asAdmin(
-                () -> listing.log(id, Optional.empty(), ListQuery.FIRST_PAGE).rows());
+        return asAdmin(() -> webhookLogService
+                .log(id, Optional.empty(), ListQuery.FIRST_PAGE)
+                .rows());
     }
 
     private List<LoggedMessage.State> states() {
@@ -253,7 +261,7 @@ class SendingToChatsTest {
     }
 
     private static void send(Notifier.Message message) {
-        APPLICATION.the(Notifying.class).send(BRAND.id(), event(), message);
+        APPLICATION.the(NotificationCreator.class).send(BRAND.id(), event(), message);
     }
 
     private static StoredEvent event() {
@@ -262,7 +270,7 @@ class SendingToChatsTest {
 
     private static void pass(Duration time) {
         APPLICATION.clock().move(time);
-        APPLICATION.the(DueWebhooks.class).run(BRAND.id());
+        APPLICATION.the(DueWebhookTask.class).run(BRAND.id());
         APPLICATION.sendWebhooks();
     }
 

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.channel.alert.AlertRaised;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.organisation.account.HelpingWithPasswords;
-import com.jitrace.app.organisation.account.PasswordLinks;
+import com.jitrace.app.organisation.account.PasswordLinkService;
+import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.background.WorkKind;
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -45,15 +45,16 @@ class SendingWebhooksTest {
     private static final AtomicLong ALERTS = new AtomicLong();
 
     private final Databases databases = APPLICATION.the(Databases.class);
-    private final ManagingWebhooks managing = APPLICATION.the(ManagingWebhooks.class);
-    private final ListingWebhooks listing = APPLICATION.the(ListingWebhooks.class);
+    private final WebhookService webhookService = APPLICATION.the(WebhookService.class);
+    private final WebhookLogService webhookLogService = APPLICATION.the(WebhookLogService.class);
     private final TestReceiver receiver = new TestReceiver();
-    private final ManagingWebhooks.Added hook = add(receiver);
+    private final WebhookService.Added hook = add(receiver);
 
     @AfterEach
     void close() {
-        asAdmin(listing::all)
-                .forEach(one -> asAdmin(() -> managing.delete(one.webhook().id())));
+        asAdmin(webhookLogService::all)
+                .forEach(
+                        one -> asAdmin(() -> webhookService.delete(one.webhook().id())));
         receiver.close();
     }
 
@@ -103,8 +104,8 @@ class SendingWebhooksTest {
     @Test
     void itStopsWhenItsAdministratorIsDisabled() {
         SignedIn leaver = BRAND.anotherPerson(Role.BRAND_ADMIN);
-        APPLICATION.as(leaver, () -> managing.switchOn(hook.id()));
-        asAdmin(() -> APPLICATION.the(Team.class).disable(leaver.accountId()));
+        APPLICATION.as(leaver, () -> webhookService.switchOn(hook.id()));
+        asAdmin(() -> APPLICATION.the(TeamService.class).disable(leaver.accountId()));
         long alert = raise();
         assertThat(receiver.take()).isEmpty();
         assertGoesOnAfter(Webhook.State.ACCESS_ENDED, alert);
@@ -113,11 +114,11 @@ class SendingWebhooksTest {
     @Test
     void itStopsWhenItsAccountIsTakenBackFromAnIntruder() {
         SignedIn robbed = BRAND.anotherPerson(Role.BRAND_ADMIN);
-        APPLICATION.as(robbed, () -> managing.switchOn(hook.id()));
+        APPLICATION.as(robbed, () -> webhookService.switchOn(hook.id()));
         pass(Duration.ofSeconds(1));
-        var link = (HelpingWithPasswords.Link)
-                asAdmin(() -> APPLICATION.the(HelpingWithPasswords.class).helpColleague(robbed.accountId()));
-        APPLICATION.the(PasswordLinks.class).choose(link.token(), "seven plain words that nobody else uses");
+        var link = (PasswordResetService.Link)
+                asAdmin(() -> APPLICATION.the(PasswordResetService.class).helpColleague(robbed.accountId()));
+        APPLICATION.the(PasswordLinkService.class).choose(link.token(), "seven plain words that nobody else uses");
         assertGoesOnAfter(Webhook.State.ACCESS_ENDED, raise());
     }
 
@@ -130,7 +131,7 @@ class SendingWebhooksTest {
         pass(Duration.ofMinutes(10));
         assertThat(receiver.take()).isEmpty();
 
-        asAdmin(() -> managing.switchOn(hook.id()));
+        asAdmin(() -> webhookService.switchOn(hook.id()));
         APPLICATION.sendWebhooks();
         assertThat(alerts(receiver.take())).containsExactly(waiting, meanwhile);
     }
@@ -173,7 +174,7 @@ class SendingWebhooksTest {
         assertThat(notices()).contains("webhook.given-up");
 
         receiver.answer(204);
-        asAdmin(() -> APPLICATION.the(ResendingMessages.class).replayUndelivered(hook.id()));
+        asAdmin(() -> APPLICATION.the(WebhookResendService.class).replayUndelivered(hook.id()));
         APPLICATION.sendWebhooks();
         assertThat(alerts(receiver.take())).containsExactly(refused);
     }
@@ -192,7 +193,7 @@ class SendingWebhooksTest {
             CompletableFuture<Long> alert = CompletableFuture.supplyAsync(SendingWebhooksTest::raise);
             called.get(1, TimeUnit.MINUTES);
 
-            assertThat(APPLICATION.the(SendingMessages.class).sendNext(BRAND.id(), hook.id(), () -> {}))
+            assertThat(APPLICATION.the(WebhookMessageSender.class).sendNext(BRAND.id(), hook.id(), () -> {}))
                     .as("another web node")
                     .isFalse();
             APPLICATION.sendWebhooks();
@@ -210,13 +211,13 @@ class SendingWebhooksTest {
     @Test
     void aQueuedMessageOutlivesACrashOfItsSender() {
         NewMessage message = new NewMessage("query.result", "1", "<a/>", Map.of("content-type", "application/xml"));
-        MessageQueue queue = APPLICATION.the(MessageQueue.class);
-        databases.inTransaction(BRAND.id(), () -> queue.add(hook.id(), message));
-        assertThatThrownBy(() -> APPLICATION.the(SendingMessages.class).sendNext(BRAND.id(), hook.id(), () -> {
+        WebhookMessageQueue webhookMessageQueue = APPLICATION.the(WebhookMessageQueue.class);
+        databases.inTransaction(BRAND.id(), () -> webhookMessageQueue.add(hook.id(), message));
+        assertThatThrownBy(() -> APPLICATION.the(WebhookMessageSender.class).sendNext(BRAND.id(), hook.id(), () -> {
                     throw new IllegalStateException("killed");
                 }))
                 .hasMessage("killed");
-        databases.inTransaction(BRAND.id(), () -> queue.add(hook.id(), message));
+        databases.inTransaction(BRAND.id(), () -> webhookMessageQueue.add(hook.id(), message));
 
         pass(Duration.ofMinutes(10));
         assertThat(receiver.take())
@@ -228,7 +229,7 @@ class SendingWebhooksTest {
     @Test
     void theReferenceLibraryAcceptsTheSignature() throws Exception {
         Clock real = Clock.systemUTC();
-        WebhookSecrets secrets = new WebhookSecrets(
+        WebhookSecretStore webhookSecretStore = new WebhookSecretStore(
                 databases,
                 APPLICATION.the(Keyring.class),
                 new SecureRandom(),
@@ -238,7 +239,7 @@ class SendingWebhooksTest {
         TestReceiver.guard()
                 .send(databases.inTransaction(
                         BRAND.id(),
-                        () -> secrets.signed(
+                        () -> webhookSecretStore.signed(
                                 webhook,
                                 new WebhookMessageRepository.Outgoing("msg_1", "{\"name\":\"葡萄酒\"}", Map.of(), 0))));
         Call call = receiver.take().getFirst();
@@ -251,13 +252,13 @@ class SendingWebhooksTest {
 
     @Test
     void aReplacedSecretSignsForOneMoreDay() throws Exception {
-        String next = asAdmin(() -> managing.rotateSecret(hook.id())).orElseThrow();
+        String next = asAdmin(() -> webhookService.rotateSecret(hook.id())).orElseThrow();
         raise();
         Call early = receiver.take().getFirst();
         assertThat(early.header("webhook-signature"))
                 .isEqualTo(signature(next, early) + " " + signature(hook.secret(), early));
 
-        APPLICATION.clock().move(WebhookSecrets.OVERLAP);
+        APPLICATION.clock().move(WebhookSecretStore.OVERLAP);
         raise();
         Call late = receiver.take().getFirst();
         assertThat(late.header("webhook-signature")).isEqualTo(signature(next, late));
@@ -265,7 +266,7 @@ class SendingWebhooksTest {
 
     @Test
     void eventsWakeNoSenderForAnOrganisationWithoutWebhooks() {
-        asAdmin(() -> managing.delete(hook.id()));
+        asAdmin(() -> webhookService.delete(hook.id()));
         APPLICATION.sendWebhooks();
         publish();
         assertThat(APPLICATION.takeTurn(WorkKind.WEBHOOKS)).isFalse();
@@ -276,12 +277,13 @@ class SendingWebhooksTest {
                 .sign(call.header("webhook-id"), Long.parseLong(call.header("webhook-timestamp")), call.body());
     }
 
-    private ManagingWebhooks.Added add(TestReceiver to) {
-        return (ManagingWebhooks.Added) asAdmin(() -> managing.add(new WebhookForm("", to.url(), List.of("alert.*"))));
+    private WebhookService.Added add(TestReceiver to) {
+        return (WebhookService.Added)
+                asAdmin(() -> webhookService.add(new WebhookForm("", to.url(), List.of("alert.*"))));
     }
 
-    private ListingWebhooks.Listed listed() {
-        return asAdmin(() -> listing.find(hook.id())).orElseThrow();
+    private WebhookLogService.Listed listed() {
+        return asAdmin(() -> webhookLogService.find(hook.id())).orElseThrow();
     }
 
     private List<String> notices() {
@@ -292,7 +294,7 @@ class SendingWebhooksTest {
     private static long publish() {
         long alert = ALERTS.incrementAndGet();
         return APPLICATION.the(Databases.class).inTransaction(BRAND.id(), () -> {
-            APPLICATION.the(Events.class).publish(new AlertRaised(alert, "COPIED_CODE", "WEAK", ""));
+            APPLICATION.the(EventPublisher.class).publish(new AlertRaised(alert, "COPIED_CODE", "WEAK", ""));
             return alert;
         });
     }

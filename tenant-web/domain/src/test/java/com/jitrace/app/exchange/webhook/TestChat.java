@@ -169,7 +169,7 @@ final class TestChat implements AutoCloseable {
     }
 
     private static String hmac(String key, String data) {
-        return WebhookSecrets.hmac(key.getBytes(StandardCharsets.UTF_8), data);
+        return WebhookSecretStore.hmac(key.getBytes(StandardCharsets.UTF_8), data);
     }
 
     private Answer coded(int code, String message) {

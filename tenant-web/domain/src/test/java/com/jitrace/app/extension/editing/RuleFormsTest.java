@@ -2,9 +2,9 @@ package com.jitrace.app.extension.editing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.packfile.Condition;
 import com.jitrace.spi.packfile.Fact;
@@ -76,7 +76,7 @@ class RuleFormsTest {
                 });
             }
             for (PackFileFault.Cause cause : PackFileFault.Cause.values()) {
-                assertThat(PackFileFaults.ofImport(new PackFileFault("", cause, List.of("1", "2")))
+                assertThat(PackFileFaultFinder.ofImport(new PackFileFault("", cause, List.of("1", "2")))
                                 .in(texts))
                         .doesNotContain("own-rules.", "{");
             }
@@ -94,10 +94,10 @@ class RuleFormsTest {
                                 List.of(),
                                 List.of(new Condition("file.en10204", Operator.SET, Operand.NONE)),
                                 Finding.Severity.STOP,
-                                new Translated("", "缺少证书")))
+                                new BilingualText("", "缺少证书")))
                 .file();
 
-        assertThat(PackFileFaults.of(PackFileEdits.without(withRule, "file.en10204"), PackFile.EMPTY, false))
+        assertThat(PackFileFaultFinder.of(PackFileEdits.without(withRule, "file.en10204"), PackFile.EMPTY, false))
                 .singleElement()
                 .extracting(fault -> fault.in(Texts.in(Language.ENGLISH)))
                 .asString()

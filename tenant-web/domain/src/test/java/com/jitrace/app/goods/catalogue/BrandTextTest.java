@@ -24,10 +24,11 @@ class BrandTextTest {
     @Test
     void aReaderGetsTheOwnLanguageElseTheOneThatIsThereElseNothing() {
         Map<String, BrandText> one = Map.of("zh-CN", WORDS, "en", BrandText.NONE);
-        assertThat(PresentingBrand.choose(one, Texts.in(Language.CHINESE)))
-                .contains(new PresentingBrand.Shown("zh-CN", WORDS));
-        assertThat(PresentingBrand.choose(one, Texts.in(Language.ENGLISH)))
-                .contains(new PresentingBrand.Shown("zh-CN", WORDS));
-        assertThat(PresentingBrand.choose(Map.of(), Texts.in(Language.ENGLISH))).isEmpty();
+        assertThat(BrandPresentationService.choose(one, Texts.in(Language.CHINESE)))
+                .contains(new BrandPresentationService.Shown("zh-CN", WORDS));
+        assertThat(BrandPresentationService.choose(one, Texts.in(Language.ENGLISH)))
+                .contains(new BrandPresentationService.Shown("zh-CN", WORDS));
+        assertThat(BrandPresentationService.choose(Map.of(), Texts.in(Language.ENGLISH)))
+                .isEmpty();
     }
 }

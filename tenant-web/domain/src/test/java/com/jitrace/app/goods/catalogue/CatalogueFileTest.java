@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.testing.TestApplication;
@@ -35,9 +35,9 @@ class CatalogueFileTest {
         return BRAND.as(
                 Role.BRAND_USER,
                 () -> APPLICATION
-                        .the(ImportingAtOnce.class)
+                        .the(DirectImportService.class)
                         .dryRun(
-                                new ImportingAtOnce.FileRequest(
+                                new DirectImportService.FileRequest(
                                         CatalogueImporter.KIND, ImportOptions.NONE, NamedChoices.NONE),
                                 own.getBytes(StandardCharsets.UTF_8),
                                 new FileCheck.Window(0, 10)));

@@ -19,10 +19,10 @@ class ProductDataTest {
             List.of("ab".repeat(32)),
             List.of("A crown is embossed on the cap"),
             List.of(new ProductData.Vendor("Nordlicht", "DE-HH", "Hamburg", "https://nordlicht.example")),
-            List.of(new Link("pip", "zh-CN", "关于此酒", "https://helan.example/red")),
+            List.of(new BrandLink("pip", "zh-CN", "关于此酒", "https://helan.example/red")),
             List.of(
-                    new Media("cd".repeat(32), "application/pdf", 120_000, "Serving", "en"),
-                    new Media("ef".repeat(32), "video/webm", 4_200_000, "开瓶", "zh-CN")),
+                    new ProductMediaLink("cd".repeat(32), "application/pdf", 120_000, "Serving", "en"),
+                    new ProductMediaLink("ef".repeat(32), "video/webm", 4_200_000, "开瓶", "zh-CN")),
             Map.of());
 
     @Test
@@ -79,14 +79,14 @@ class ProductDataTest {
 
     @Test
     void aFurtherLinkHasATypeOfTheListALanguageATitleAndAnHttpsAddress() {
-        assertThatThrownBy(() -> new Link("handledBy", "en", "x", "https://a.example/"))
+        assertThatThrownBy(() -> new BrandLink("handledBy", "en", "x", "https://a.example/"))
                 .hasMessageContaining("type");
-        assertThatThrownBy(() -> new Link("pip", "English", "x", "https://a.example/"))
+        assertThatThrownBy(() -> new BrandLink("pip", "English", "x", "https://a.example/"))
                 .hasMessageContaining("language");
-        assertThatThrownBy(() -> new Link("pip", "en", " ", "https://a.example/"))
+        assertThatThrownBy(() -> new BrandLink("pip", "en", " ", "https://a.example/"))
                 .hasMessageContaining("title");
         for (String address : List.of("http://a.example/", "https://a.example/\r\nX: y", "https://u@a.example/", "")) {
-            assertThatThrownBy(() -> new Link("pip", "en", "x", address)).hasMessageContaining("https://");
+            assertThatThrownBy(() -> new BrandLink("pip", "en", "x", address)).hasMessageContaining("https://");
         }
     }
 
@@ -127,10 +127,11 @@ class ProductDataTest {
                         "\"media\":[{\"bytes\":120000,\"language\":\"en\",\"mediaType\":\"application/pdf\",\"sha256\":\""
                                 + "cd".repeat(32) + "\",\"title\":\"Serving\"},");
         for (String type : List.of("text/html", "image/svg+xml", "")) {
-            assertThatThrownBy(() -> new Media("cd".repeat(32), type, 1, "x", "en"))
+            assertThatThrownBy(() -> new ProductMediaLink("cd".repeat(32), type, 1, "x", "en"))
                     .hasMessageContaining("media type");
         }
-        List<Media> many = java.util.Collections.nCopies(9, FULL.media().get(0));
+        List<ProductMediaLink> many =
+                java.util.Collections.nCopies(9, FULL.media().get(0));
         assertThatThrownBy(() ->
                         new ProductData("x", "", Map.of(), List.of(), List.of(), List.of(), List.of(), many, Map.of()))
                 .hasMessageContaining("up to 8 documents and videos");

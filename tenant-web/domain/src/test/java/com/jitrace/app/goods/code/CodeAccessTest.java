@@ -34,46 +34,47 @@ class CodeAccessTest {
     @Test
     void noOtherClassCanTurnANumberIntoACode() {
         assertThat(Modifier.isPublic(BatchCodes.class.getModifiers())).isFalse();
-        assertThat(naming("new BatchCodes(")).containsExactly("IssuingCodes", "KnownBatches");
-        assertThat(naming(".unwrapBatchKey(")).containsExactly("IssuingCodes", "KnownBatches");
-        assertThat(naming("KnownBatches")).containsExactly("CodeLookup", "KnownBatches", "RevealingCodes");
+        assertThat(naming("new BatchCodes(")).containsExactly("CodeIssueJob", "BatchCache");
+        assertThat(naming(".unwrapBatchKey(")).containsExactly("CodeIssueJob", "BatchCache");
+        assertThat(naming("BatchCache")).containsExactly("CodeLookup", "BatchCache", "CodeRevealService");
         assertThat(SOURCES.get("CodeLookup")).doesNotContainPattern("\\.code\\(\\w|newCodes");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "CodePurpose.APPROVED_FILE, ExportedSite WritingCodeExport WritingPrintFiles",
-        "CodePurpose.TAG_FILE, WritingTagFile",
-        "CodePurpose.TAP_CHECK, TaggedItems",
-        "CodePurpose.GATE_SNAPSHOT, SnapshotContents",
-        ".openForCustomer(, SuppliedOriginals",
-        "CodePurpose.RECALL_FILTER, RecalledCodes",
+        "CodePurpose.APPROVED_FILE, StaticSiteWriter CodeExportJob PrintFileJob",
+        "CodePurpose.TAG_FILE, TagFileJob",
+        "CodePurpose.TAP_CHECK, TaggedItemLookup",
+        "CodePurpose.GATE_SNAPSHOT, GateSnapshotCollector",
+        ".openForCustomer(, SuppliedOriginalReader",
+        "CodePurpose.RECALL_FILTER, RecalledCodeFinder",
         "CodePurpose.SINGLE_ITEM, ListingWaitingParts PartSourceReader",
         "CodePurpose.HIDDEN_CODE_SEARCH, HiddenCodeSearchJob",
-        "CodePurpose.EVENTS, FollowingRecords",
-        "CodePurpose.DRAWN_LIST, CodeList PartLabelPrinter",
-        "CodePurpose.UNIT_CONTENTS, FindingEventGoods"
+        "CodePurpose.EVENTS, RecordEventTask",
+        "CodePurpose.DRAWN_LIST, CodeListWriter PartLabelPrinter",
+        "CodePurpose.UNIT_CONTENTS, EventGoodsFinder"
     })
     void eachPurposeHasItsCallers(String purpose, String callers) {
         assertThat(naming(purpose))
-                .filteredOn(name -> !name.equals("RevealingCodes"))
+                .filteredOn(name -> !name.equals("CodeRevealService"))
                 .containsExactly(callers.split(" "));
     }
 
     @Test
     void allOtherCallersAskForSingleItems() {
-        assertThat(naming("RevealingCodes "))
+        assertThat(naming("CodeRevealService "))
                 .filteredOn(name -> !naming("CodePurpose.").contains(name)
                         && !naming(".openForCustomer(").contains(name))
                 .containsExactly(
-                        "ItemProofs",
-                        "OwnableItems",
-                        "PartPassports",
-                        "PassportSubjects",
+                        "ItemProofFileWriter",
+                        "OwnableItemFinder",
+                        "PartPassportFinder",
+                        "PassportSubjectFinder",
                         "ReplacementService",
-                        "ShowingFirstLabel");
-        assertThat(naming("SUPPLIED_ITEMS")).containsExactly("RevealingCodes");
-        assertThat(naming(".findStored(")).containsExactly("CertifyingOwners", "DecidingDisputes", "ShowingOwnership");
+                        "FirstLabelPreviewService");
+        assertThat(naming("SUPPLIED_ITEMS")).containsExactly("CodeRevealService");
+        assertThat(naming(".findStored("))
+                .containsExactly("OwnerCertificateService", "DisputeDecisionService", "OwnershipProofService");
     }
 
     @Test

@@ -46,7 +46,7 @@ class LabelSheetsTest {
 
     @Test
     void noCharacterOfALinkIsACommandForALabelPrinter() {
-        assertThat(Label.zpl("https://a.example/~b_c", GTIN, "CODE"))
+        assertThat(QrLabel.zpl("https://a.example/~b_c", GTIN, "CODE"))
                 .startsWith("^XA")
                 .contains("^FH^FDMA,https://a.example/_7Eb_5Fc^FS", "(21)CODE^FS^XZ");
     }
@@ -64,6 +64,6 @@ class LabelSheetsTest {
             assertThat(new PDFTextStripper().getText(document))
                     .containsIgnoringWhitespaces(lines.toArray(String[]::new));
         }
-        assertThat(Label.svg(SITE, GTIN, "CODE", lines)).contains("milk &amp; egg; store &lt;25 °C", lines.getLast());
+        assertThat(QrLabel.svg(SITE, GTIN, "CODE", lines)).contains("milk &amp; egg; store &lt;25 °C", lines.getLast());
     }
 }

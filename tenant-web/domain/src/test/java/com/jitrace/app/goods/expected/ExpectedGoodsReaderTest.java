@@ -2,7 +2,7 @@ package com.jitrace.app.goods.expected;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 
 class ExpectedGoodsReaderTest {
     private final TestApplication application = TestApplication.running();
-    private final RecordingMovements movements = application.the(RecordingMovements.class);
+    private final MovementService movementService = application.the(MovementService.class);
     private final TestChannel channel = TestChannel.of("Expected");
 
     @Test
     void aNeighbourWhoseSaleIsPendingHasLeftTheCase() {
-        TestChannel.certified(channel.asBrand(() -> movements.record(
+        TestChannel.certified(channel.asBrand(() -> movementService.record(
                 new PackGoods(channel.items(0, 9), Optional.empty(), Optional.empty(), Optional.empty()))));
-        channel.asBrand(() -> movements.record(new SellGoods(channel.items(0, 0), TestChannel.LYON)));
+        channel.asBrand(() -> movementService.record(new SellGoods(channel.items(0, 0), TestChannel.LYON)));
         List<BatchItems> rest = List.of(new BatchItems(channel.ref(), Ranges.of(1, 9)));
         ExpectedGoodsReader.Wanted wanted = new ExpectedGoodsReader.Wanted(rest, List.of(), true);
 

@@ -17,7 +17,7 @@ import com.jitrace.app.table.CsvLine;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -131,7 +131,7 @@ class ImportCheckTest {
     private static Table file(String text) {
         try {
             return MovementColumns.KIND.read(text.getBytes(StandardCharsets.UTF_8));
-        } catch (UnreadableTable e) {
+        } catch (UnreadableTableException e) {
             throw new IllegalArgumentException(e);
         }
     }

@@ -3,10 +3,10 @@ package com.jitrace.app.goods.fileimport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 class TillExportsTest {
     private static final TestApplication APPLICATION = TestApplication.running();
 
-    private final ImportingMovements importing = APPLICATION.the(ImportingMovements.class);
-    private final RecordingMovements movements = APPLICATION.the(RecordingMovements.class);
+    private final MovementImportService movementImportService = APPLICATION.the(MovementImportService.class);
+    private final MovementService movementService = APPLICATION.the(MovementService.class);
     private final TestChannel wine = TestChannel.of("Wine at the till");
 
     @Test
@@ -32,7 +32,7 @@ class TillExportsTest {
                 "Type,code,Qty,Amount,Region\nSale,%s,1,24.90,DE-HH\n,%s,-1,,DE-HH\nRefund,%s,1,,DE-HH\n,%s,1,(24.90),DE-HH\n,%s,0,0,DE-HH"
                         .formatted(IntStream.range(0, 5).mapToObj(wine::code).toArray());
 
-        ImportOutcome.Preview sales = read("sell", file);
+        ImportResult.Preview sales = read("sell", file);
         assertThat(sales.check().faults())
                 .extracting(fault -> fault.line() - 1, FieldFault::field, FieldFault::code)
                 .containsExactly(
@@ -53,13 +53,13 @@ class TillExportsTest {
         String first = "code,region,time\n" + wine.code(0) + ",DE-HH," + Instant.ofEpochMilli(sold) + "\n";
         commit(read("sell", first));
         TestChannel.certified(wine.asBrand(
-                () -> movements.record(new ReturnGoods(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
+                () -> movementService.record(new ReturnGoods(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
 
-        ImportOutcome.Preview cumulative = read("sell", first + wine.code(1) + ",DE-HH," + Instant.ofEpochMilli(sold));
+        ImportResult.Preview cumulative = read("sell", first + wine.code(1) + ",DE-HH," + Instant.ofEpochMilli(sold));
         assertThat(cumulative.check().faults())
                 .extracting(fault -> fault.line() - 1, FieldFault::code)
                 .containsExactly(tuple(1, "RETURNED_LATER"));
-        assertThat(wine.asBrand(() -> movements.record(
+        assertThat(wine.asBrand(() -> movementService.record(
                                 new SellGoods(wine.items(0, 1), TestChannel.HAMBURG, Optional.of(sold))))
                         .toString())
                 .contains("capture.returned-later", wine.ref() + "/0,");
@@ -72,11 +72,11 @@ class TillExportsTest {
     @Test
     void aFileThatWasRecordedSaysSoWhenItsGoodsHaveComeBack() {
         String file = "code,region\n" + wine.code(0) + ",DE-HH\n";
-        ImportOutcome.Receipt first = commit(read("sell", file));
+        ImportResult.Receipt first = commit(read("sell", file));
         TestChannel.certified(wine.asBrand(
-                () -> movements.record(new ReturnGoods(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
+                () -> movementService.record(new ReturnGoods(wine.items(0, 0), Optional.of(TestChannel.HAMBURG)))));
 
-        ImportOutcome.Preview again = read("sell", file);
+        ImportResult.Preview again = read("sell", file);
 
         assertThat(again.check().rowsToRecord()).isZero();
         assertThat(again.check().faults()).extracting(FieldFault::code).containsExactly("SENT_BEFORE");
@@ -115,14 +115,14 @@ class TillExportsTest {
                 .contains(tuple(3, "movements.fault.CODE_TWICE"), tuple(4, "movements.sscc-cut"));
     }
 
-    private ImportOutcome.Preview read(String act, String text) {
-        return (ImportOutcome.Preview)
-                wine.asBrand(() -> importing.read(act, text.getBytes(StandardCharsets.UTF_8), ZoneOffset.UTC));
+    private ImportResult.Preview read(String act, String text) {
+        return (ImportResult.Preview) wine.asBrand(
+                () -> movementImportService.read(act, text.getBytes(StandardCharsets.UTF_8), ZoneOffset.UTC));
     }
 
-    private ImportOutcome.Receipt commit(ImportOutcome.Preview run) {
-        ImportOutcome.Receipt receipt = (ImportOutcome.Receipt)
-                wine.asBrand(() -> importing.commit(run.file().id(), true));
+    private ImportResult.Receipt commit(ImportResult.Preview run) {
+        ImportResult.Receipt receipt = (ImportResult.Receipt)
+                wine.asBrand(() -> movementImportService.commit(run.file().id(), true));
         APPLICATION.settle();
         return receipt;
     }

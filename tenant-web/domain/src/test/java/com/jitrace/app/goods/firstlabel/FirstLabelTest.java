@@ -2,28 +2,28 @@ package com.jitrace.app.goods.firstlabel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.verification.State;
-import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.verification.VerdictService;
+import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.catalogue.ProductWords;
-import com.jitrace.app.goods.code.ExportingCodes;
+import com.jitrace.app.goods.code.CodeExportService;
 import com.jitrace.app.goods.firstlabel.FirstLabel.Next;
 import com.jitrace.app.goods.label.LabelFormat;
-import com.jitrace.app.goods.printing.OrderingPrints;
-import com.jitrace.app.goods.printing.PrintOutcome;
+import com.jitrace.app.goods.printing.PrintOrderService;
 import com.jitrace.app.goods.printing.PrintRequest;
+import com.jitrace.app.goods.printing.PrintResult;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.account.Team;
-import com.jitrace.app.organisation.approval.ApprovingAlone;
-import com.jitrace.app.organisation.approval.Decidable;
-import com.jitrace.app.organisation.approval.TwoPersons;
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.account.TeamService;
+import com.jitrace.app.organisation.approval.ApprovalHandler;
+import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.organisation.approval.SoleApprovalService;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.feature.Feature;
 import com.jitrace.app.organisation.feature.UsedFeatureQueries;
-import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.session.KeptSessions;
+import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.session.UserSessionStore;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -42,35 +42,35 @@ class FirstLabelTest {
 
     private final TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Beginner");
     private final SignedIn admin = brand.person(Role.BRAND_ADMIN);
-    private final MakingFirstLabel making = APPLICATION.the(MakingFirstLabel.class);
-    private final ShowingFirstLabel showing = APPLICATION.the(ShowingFirstLabel.class);
-    private final ApprovingAlone alone = APPLICATION.the(ApprovingAlone.class);
+    private final FirstLabelService firstLabelService = APPLICATION.the(FirstLabelService.class);
+    private final FirstLabelPreviewService firstLabelPreviewService = APPLICATION.the(FirstLabelPreviewService.class);
+    private final SoleApprovalService soleApprovalService = APPLICATION.the(SoleApprovalService.class);
 
     @Test
     @Tag("mysql")
     void theOnlyAdministratorMakesAThousandLabelsInAllAndNothingElse() {
         assertThat(used()).isEmpty();
         orderCodes(600);
-        assertThat(fresh(making::orderLabels)).isEmpty();
-        assertThat(fresh(making::orderLabels)).map(FieldFault::code).containsExactly("guide.not-next");
-        TestChannel.certified(fresh(making::release).orElseThrow());
-        String code = fresh(showing::show).orElseThrow().link().replaceFirst(".*/", "");
-        assertThat(APPLICATION.the(Verifying.class).verify(code).state()).isEqualTo(State.OPEN);
+        assertThat(fresh(firstLabelService::orderLabels)).isEmpty();
+        assertThat(fresh(firstLabelService::orderLabels)).map(FieldFault::code).containsExactly("guide.not-next");
+        TestChannel.certified(fresh(firstLabelService::release).orElseThrow());
+        String code = fresh(firstLabelPreviewService::show).orElseThrow().link().replaceFirst(".*/", "");
+        assertThat(APPLICATION.the(VerdictService.class).verify(code).state()).isEqualTo(VerdictState.OPEN);
         assertThat(used()).containsExactlyInAnyOrder(Feature.PRODUCTS, Feature.PRINT_ORDERS);
 
-        ExportingCodes.Asked list = (ExportingCodes.Asked)
-                fresh(() -> APPLICATION.the(ExportingCodes.class).ask(now().ref(), "csv", 0, 0));
+        CodeExportService.Asked list = (CodeExportService.Asked)
+                fresh(() -> APPLICATION.the(CodeExportService.class).ask(now().ref(), "csv", 0, 0));
         assertThat(approveLater(list.request().id(), PASSWORD)).contains("alone.too-many");
         assertThat(approveLater(print(401), PASSWORD)).contains("alone.too-many");
         String rest = print(400);
-        assertThat(fresh(alone::waiting))
-                .map(ApprovingAlone.OwnRequest::covered)
+        assertThat(fresh(soleApprovalService::waiting))
+                .map(SoleApprovalService.OwnRequest::covered)
                 .containsExactlyInAnyOrder(false, false, true);
         assertThat(approveLater(rest, "")).contains("alone.sign-in");
         assertThat(approveLater(rest, "a guess")).contains("password.old-wrong");
         assertThat(approveLater(rest, PASSWORD)).isEmpty();
         assertThat(approveLater(rest, PASSWORD)).contains("approvals.already");
-        assertThat(fresh(alone::labelsLeft)).isZero();
+        assertThat(fresh(soleApprovalService::labelsLeft)).isZero();
         APPLICATION.settle();
     }
 
@@ -78,20 +78,22 @@ class FirstLabelTest {
     void withASecondAdministratorTheLabelWaitsForTheApproval() {
         SignedIn second = brand.anotherPerson(Role.BRAND_ADMIN);
         orderCodes(24);
-        assertThat(fresh(making::orderLabels)).isEmpty();
-        assertThat(fresh(making::release)).isEmpty();
-        assertThat(fresh(showing::show)).isEmpty();
+        assertThat(fresh(firstLabelService::orderLabels)).isEmpty();
+        assertThat(fresh(firstLabelService::release)).isEmpty();
+        assertThat(fresh(firstLabelPreviewService::show)).isEmpty();
         decide(second, false);
         print(1);
         assertThat(fresh(this::now).next()).as("with labels from another page").isEqualTo(Next.CODES);
         decide(second, false);
-        assertThat(fresh(making::orderLabels)).as("after the refusal").isEmpty();
+        assertThat(fresh(firstLabelService::orderLabels))
+                .as("after the refusal")
+                .isEmpty();
         decide(second, true);
-        TestChannel.certified(fresh(making::release).orElseThrow());
-        assertThat(fresh(showing::show)).isPresent();
+        TestChannel.certified(fresh(firstLabelService::release).orElseThrow());
+        assertThat(fresh(firstLabelPreviewService::show)).isPresent();
 
-        assertThat(fresh(() -> APPLICATION.the(Team.class).disable(second.accountId())))
-                .isEqualTo(new Team.Done());
+        assertThat(fresh(() -> APPLICATION.the(TeamService.class).disable(second.accountId())))
+                .isEqualTo(new TeamService.Done());
         assertThat(approveLater(print(1), PASSWORD))
                 .as("just after disabling the other")
                 .contains("approvals.own");
@@ -100,18 +102,20 @@ class FirstLabelTest {
     private void orderCodes(int count) {
         assertThat(fresh(this::now).next()).isEqualTo(Next.PRODUCT);
         assertThat(fresh(() -> APPLICATION
-                        .the(ChoosingFirstProduct.class)
+                        .the(FirstProductService.class)
                         .choose(new ProductWords(brand.gtin(1), "Tea", ""), List.of())))
                 .isEmpty();
         assertThat(fresh(this::now).pending()).isTrue();
         APPLICATION.settle();
-        assertThat(fresh(() -> making.orderCodes(1_001))).map(FieldFault::code).containsExactly("guide.count-bad");
-        assertThat(fresh(() -> making.orderCodes(count))).isEmpty();
+        assertThat(fresh(() -> firstLabelService.orderCodes(1_001)))
+                .map(FieldFault::code)
+                .containsExactly("guide.count-bad");
+        assertThat(fresh(() -> firstLabelService.orderCodes(count))).isEmpty();
         APPLICATION.settle();
     }
 
     private FirstLabel now() {
-        return APPLICATION.the(ReadingFirstLabel.class).read();
+        return APPLICATION.the(FirstLabelProgressService.class).read();
     }
 
     private Set<Feature> used() {
@@ -121,23 +125,25 @@ class FirstLabelTest {
     }
 
     private void decide(SignedIn who, boolean approve) {
-        TwoPersons persons = APPLICATION.the(TwoPersons.class);
+        ApprovalService approvalService = APPLICATION.the(ApprovalService.class);
         APPLICATION.as(
-                who, () -> persons.decide(persons.waitingFor(who).getFirst().id(), approve));
+                who,
+                () -> approvalService.decide(
+                        approvalService.waitingFor(who).getFirst().id(), approve));
     }
 
     /** Returns the id of the request. */
     private String print(int labels) {
-        PrintOutcome<OrderingPrints.Ordered> outcome = fresh(() -> APPLICATION
-                .the(OrderingPrints.class)
+        PrintResult<PrintOrderService.Ordered> outcome = fresh(() -> APPLICATION
+                .the(PrintOrderService.class)
                 .order(new PrintRequest(
                         now().ref(), 0, Optional.of(labels - 1), "", LabelFormat.CSV, Optional.empty(), "", "", "")));
-        return ((PrintOutcome.Done<OrderingPrints.Ordered>) outcome).value().approval();
+        return ((PrintResult.Done<PrintOrderService.Ordered>) outcome).value().approval();
     }
 
     private Optional<String> approveLater(String request, String password) {
-        return signedIn(Duration.ofMinutes(11), () -> alone.approve(request, password))
-                .map(Decidable.Hindered::code);
+        return signedIn(Duration.ofMinutes(11), () -> soleApprovalService.approve(request, password))
+                .map(ApprovalHandler.Hindered::code);
     }
 
     private <T> T fresh(Supplier<T> work) {
@@ -145,14 +151,14 @@ class FirstLabelTest {
     }
 
     private <T> T signedIn(Duration ago, Supplier<T> work) {
-        String session = Secrets.sha256(APPLICATION.the(Ids.class).next());
+        String session = SecretTokens.sha256(APPLICATION.the(IdGenerator.class).next());
         APPLICATION
-                .the(KeptSessions.class)
+                .the(UserSessionStore.class)
                 .keep(
                         session,
-                        new KeptSessions.Kept(
+                        new UserSessionStore.Kept(
                                 admin.accountId(), 0, APPLICATION.clock().millis() - ago.toMillis()));
-        try (Caller.Visit visit = new Caller("127.0.0.1", session, false, "").enter()) {
+        try (RequestOrigin.Visit visit = new RequestOrigin("127.0.0.1", session, false, "").enter()) {
             return APPLICATION.as(admin, work);
         }
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.label.LabelDesign.LabelPart;
 import com.jitrace.app.label.Barcode;
-import com.jitrace.app.label.Figure;
 import com.jitrace.app.label.Gs1Data;
+import com.jitrace.app.label.LabelElement;
 import com.jitrace.app.label.Typesetter;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.rules.TestSize;
@@ -78,20 +78,22 @@ class LayoutSearchTest {
         assertThat(Stream.concat(layout.common().stream(), layout.figures(widest, typesetter).stream()))
                 .as(design.toString())
                 .allMatch(figure -> label.contains(area(figure, typesetter)))
-                .allMatch(figure -> figure instanceof Figure.Symbol || !quiet.intersects(area(figure, typesetter)));
+                .allMatch(
+                        figure -> figure instanceof LabelElement.Symbol || !quiet.intersects(area(figure, typesetter)));
     }
 
-    private static Rectangle2D area(Figure figure, Typesetter typesetter) {
+    private static Rectangle2D area(LabelElement figure, Typesetter typesetter) {
         return switch (figure) {
-            case Figure.Text text ->
+            case LabelElement.Text text ->
                 new Rectangle2D.Double(
                         text.x(),
                         text.baseline() - 0.9 * text.size(),
                         typesetter.width(text.line(), text.size()),
                         1.1 * text.size());
-            case Figure.Box box -> new Rectangle2D.Double(box.x(), box.y(), box.width(), box.height());
-            case Figure.Image image -> new Rectangle2D.Double(image.x(), image.y(), image.width(), image.height());
-            case Figure.Symbol symbol -> {
+            case LabelElement.Box box -> new Rectangle2D.Double(box.x(), box.y(), box.width(), box.height());
+            case LabelElement.Image image ->
+                new Rectangle2D.Double(image.x(), image.y(), image.width(), image.height());
+            case LabelElement.Symbol symbol -> {
                 double quiet = (symbol.barcode() instanceof Barcode.Qr ? 4 : 1) * symbol.module();
                 double side = symbol.barcode().widthModules() * symbol.module() + 2 * quiet;
                 yield new Rectangle2D.Double(symbol.x() - quiet, symbol.y() - quiet, side, side);

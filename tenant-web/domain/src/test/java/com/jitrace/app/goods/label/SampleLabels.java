@@ -3,7 +3,7 @@ package com.jitrace.app.goods.label;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.label.LabelDesign.LabelPart;
-import com.jitrace.app.label.Logo;
+import com.jitrace.app.label.LabelLogo;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
@@ -59,7 +59,7 @@ final class SampleLabels {
                 new BaseUrl("https://id.example.com"));
     }
 
-    private static Logo logo() {
+    private static LabelLogo logo() {
         BufferedImage image = new BufferedImage(320, 120, BufferedImage.TYPE_INT_RGB);
         Graphics2D ink = image.createGraphics();
         ink.fillRect(0, 0, 320, 120);
@@ -71,7 +71,7 @@ final class SampleLabels {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new Logo(jpeg.toByteArray());
+        return new LabelLogo(jpeg.toByteArray());
     }
 
     /** The position is the seed of its code. */

@@ -2,7 +2,7 @@ package com.jitrace.app.goods.label;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.label.Figure;
+import com.jitrace.app.label.LabelElement;
 import java.awt.Rectangle;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -34,7 +34,7 @@ class SheetPositionsTest {
             throws IOException {
         LabelProof.Printable proof =
                 SampleLabels.proof(SampleLabels.sheet(stock, Symbology.DATA_MATRIX), SampleLabels.facts(""));
-        Figure.Symbol symbol = proof.layout().symbol();
+        LabelElement.Symbol symbol = proof.layout().symbol();
         double side = symbol.module() * symbol.barcode().widthModules();
         try (PDDocument pdf = Loader.loadPDF(SampleLabels.file(proof, LabelFormat.PDF, columns * rows))) {
             assertThat(pdf.getNumberOfPages()).isOne();

@@ -2,13 +2,13 @@ package com.jitrace.app.goods.movement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -27,7 +27,8 @@ class CorrectionPlannerTest {
         long shipment = ship(wine.items(0, 5));
         wine.receive(wine.items(2, 3));
 
-        Recorded.Waiting partly = (Recorded.Waiting) record(new CorrectRecord(shipment, Optional.empty()));
+        RecordingResult.Waiting partly =
+                (RecordingResult.Waiting) record(new CorrectRecord(shipment, Optional.empty()));
 
         assertThat(partly.items()).isEqualTo(4);
         assertThat(partly.leftOut()).containsExactly(NamedGoods.items(wine.ref(), 2, 3));
@@ -41,7 +42,8 @@ class CorrectionPlannerTest {
     @Test
     void aCaseIsTakenBackUntilItIsReceived() {
         record(new PackGoods(wine.items(0, 5), Optional.empty(), Optional.empty(), Optional.empty()));
-        assertThat(((Recorded.Waiting) record(new CorrectRecord(ship(wine.items(0, 5)), Optional.empty()))).items())
+        assertThat(((RecordingResult.Waiting) record(new CorrectRecord(ship(wine.items(0, 5)), Optional.empty())))
+                        .items())
                 .isEqualTo(6);
 
         long shipment = ship(wine.items(0, 5));
@@ -52,20 +54,21 @@ class CorrectionPlannerTest {
     }
 
     private long ship(Selection goods) {
-        return ((Recorded.Waiting) record(new ShipGoods(goods, wine.shop().party(wine.brand()), Optional.empty())))
+        return ((RecordingResult.Waiting)
+                        record(new ShipGoods(goods, wine.shop().party(wine.brand()), Optional.empty())))
                 .outboxIds()
                 .getFirst();
     }
 
-    private Recorded record(MovementCommand command) {
-        Recorded recorded =
-                wine.asBrand(() -> APPLICATION.the(RecordingMovements.class).record(command));
+    private RecordingResult record(MovementCommand command) {
+        RecordingResult recorded =
+                wine.asBrand(() -> APPLICATION.the(MovementService.class).record(command));
         APPLICATION.settle();
         return recorded;
     }
 
     private List<String> acts(int index) {
-        return APPLICATION.the(Verifying.class).verify(wine.code(index)).journey().stream()
+        return APPLICATION.the(VerdictService.class).verify(wine.code(index)).journey().stream()
                 .map(step -> step.event().act())
                 .toList();
     }

@@ -2,11 +2,11 @@ package com.jitrace.app.goods.movement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.code.RevealingCodes;
+import com.jitrace.app.goods.code.CodeRevealService;
 import com.jitrace.app.goods.movement.command.ReleaseRange;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Role;
@@ -35,7 +35,7 @@ class LongListsIT {
     private static final int ROWS = TestSize.of("steps.rows", 100_000, 10_000);
 
     private final TestApplication application = TestApplication.running();
-    private final RecordingMovements movements = application.the(RecordingMovements.class);
+    private final MovementService movementService = application.the(MovementService.class);
     private final TestOrganisation brand =
             TestOrganisation.brand(application, "Long lists", 2L * ROWS, Duration.ofDays(30));
 
@@ -53,9 +53,10 @@ class LongListsIT {
         String ref = brand.codes(brand.product("Sold"), rows);
         brand.as(
                 Role.BRAND_ADMIN,
-                () -> movements.record(new ReleaseRange(new Selection.Range(ref, 0, rows - 1), Optional.empty())));
+                () -> movementService.record(
+                        new ReleaseRange(new Selection.Range(ref, 0, rows - 1), Optional.empty())));
         application.settle();
-        RevealingCodes.RevealedCodes codes = TestCodes.of(ref);
+        CodeRevealService.RevealedCodes codes = TestCodes.of(ref);
         long now = application.clock().millis();
         List<Step> steps = IntStream.range(0, rows)
                 .mapToObj(row -> new Step(
@@ -72,9 +73,9 @@ class LongListsIT {
 
     private double seconds(List<Step> steps) {
         long begun = System.nanoTime();
-        Recorded recorded =
-                brand.as(Role.BRAND_ADMIN, () -> movements.record(movements.check(steps), write -> write.get()));
-        assertThat(((Recorded.Waiting) recorded).items()).isEqualTo(steps.size());
+        RecordingResult recorded = brand.as(
+                Role.BRAND_ADMIN, () -> movementService.record(movementService.check(steps), write -> write.get()));
+        assertThat(((RecordingResult.Waiting) recorded).items()).isEqualTo(steps.size());
         return (System.nanoTime() - begun) / 1e9;
     }
 }

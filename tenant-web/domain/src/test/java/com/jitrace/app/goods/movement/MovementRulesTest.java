@@ -7,29 +7,29 @@ import static com.jitrace.app.testing.TestWorks.PLACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.delivery.DeliveryDecision;
-import com.jitrace.app.goods.delivery.ReceivingGoods;
-import com.jitrace.app.goods.delivery.SettlingDeliveries;
-import com.jitrace.app.goods.fileimport.ImportingMovements;
+import com.jitrace.app.goods.delivery.DeliveryReceiptService;
+import com.jitrace.app.goods.delivery.DeliverySettlementService;
+import com.jitrace.app.goods.fileimport.MovementImportService;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.FillCases;
 import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.BrandShare;
-import com.jitrace.app.organisation.approval.TwoPersons;
-import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.supply.assembly.Bill;
-import com.jitrace.app.supply.assembly.DesigningProducts;
-import com.jitrace.app.supply.gate.Sampling;
-import com.jitrace.app.supply.part.Tracing;
-import com.jitrace.app.supply.receiving.ClearingGates;
+import com.jitrace.app.supply.assembly.BillOfMaterialService;
+import com.jitrace.app.supply.gate.SamplingPlan;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
+import com.jitrace.app.supply.receiving.GateClearingService;
+import com.jitrace.app.supply.receiving.GateOverrideService;
 import com.jitrace.app.supply.receiving.GateScan;
-import com.jitrace.app.supply.receiving.OverridingDecisions;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -51,9 +51,9 @@ import org.junit.jupiter.api.Test;
 class MovementRulesTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestRule RULE = APPLICATION.the(TestRule.class);
-    private static final RecordingMovements MOVEMENTS = APPLICATION.the(RecordingMovements.class);
+    private static final MovementService MOVEMENTS = APPLICATION.the(MovementService.class);
     private static final Texts ENGLISH = Texts.in(Language.ENGLISH);
-    private static final Recorded NOT_RECORDED = new Recorded.NotRecorded(List.of(REFUSAL));
+    private static final RecordingResult NOT_RECORDED = new RecordingResult.NotRecorded(List.of(REFUSAL));
     private static final Optional<PlaceInput> HAMBURG = Optional.of(TestChannel.HAMBURG);
     private static final TestWorks WORKS = new TestWorks(12);
 
@@ -83,39 +83,40 @@ class MovementRulesTest {
     void itRefusesACountedReceiptAndTheSettlementOfItsReport() {
         TestChannel wine = TestChannel.of("Counted wine");
         wine.ship(wine.items(0, 2));
-        ReceivingGoods.Count count =
-                new ReceivingGoods.Count(List.of(wine.code(0), wine.code(1)), List.of(wine.code(2)), List.of(), false);
-        Supplier<ReceivingGoods.Receipt> receive =
-                () -> wine.asShop(() -> APPLICATION.the(ReceivingGoods.class).receive(count, HAMBURG));
-        SettlingDeliveries settling = APPLICATION.the(SettlingDeliveries.class);
+        DeliveryReceiptService.Count count = new DeliveryReceiptService.Count(
+                List.of(wine.code(0), wine.code(1)), List.of(wine.code(2)), List.of(), false);
+        Supplier<DeliveryReceiptService.Receipt> receive = () ->
+                wine.asShop(() -> APPLICATION.the(DeliveryReceiptService.class).receive(count, HAMBURG));
+        DeliverySettlementService deliverySettlementService = APPLICATION.the(DeliverySettlementService.class);
 
         assertThat(refused(wine.shop(), "COUNTED_RECEIPT receive [3]", receive))
-                .isEqualTo(new ReceivingGoods.NotReceived(List.of(REFUSAL)));
-        assertThat(wine.asShop(settling::all)).noneMatch(one -> one.ref().equals(wine.ref()));
-        assertThat(receive.get()).isInstanceOf(ReceivingGoods.Received.class);
+                .isEqualTo(new DeliveryReceiptService.NotReceived(List.of(REFUSAL)));
+        assertThat(wine.asShop(deliverySettlementService::all))
+                .noneMatch(one -> one.ref().equals(wine.ref()));
+        assertThat(receive.get()).isInstanceOf(DeliveryReceiptService.Received.class);
         APPLICATION.settle();
 
-        String report = wine.asShop(settling::all).stream()
+        String report = wine.asShop(deliverySettlementService::all).stream()
                 .filter(one -> one.ref().equals(wine.ref()))
                 .findFirst()
                 .orElseThrow()
                 .report();
-        Supplier<SettlingDeliveries.Settlement> sendBack =
-                () -> wine.asShop(() -> settling.settle(report, DeliveryDecision.SEND_BACK, HAMBURG));
+        Supplier<DeliverySettlementService.Settlement> sendBack =
+                () -> wine.asShop(() -> deliverySettlementService.settle(report, DeliveryDecision.SEND_BACK, HAMBURG));
         assertThat(refused(wine.shop(), "SETTLEMENT ship [1]", sendBack))
-                .isEqualTo(new SettlingDeliveries.NotSettled(REFUSAL));
-        assertThat(sendBack.get()).isInstanceOf(SettlingDeliveries.Settled.class);
+                .isEqualTo(new DeliverySettlementService.NotSettled(REFUSAL));
+        assertThat(sendBack.get()).isInstanceOf(DeliverySettlementService.Settled.class);
         APPLICATION.settle();
     }
 
     @Test
     void itRefusesACorrection() {
         TestChannel wine = TestChannel.of("Corrected wine");
-        Recorded sale = wine.asBrand(() -> MOVEMENTS.record(new SellGoods(wine.items(0, 1), TestChannel.LYON)));
+        RecordingResult sale = wine.asBrand(() -> MOVEMENTS.record(new SellGoods(wine.items(0, 1), TestChannel.LYON)));
         TestChannel.certified(sale);
         CorrectRecord correction =
-                new CorrectRecord(((Recorded.Waiting) sale).outboxIds().getFirst(), Optional.empty());
-        Supplier<Recorded> correct = () -> wine.asBrand(() -> MOVEMENTS.record(correction));
+                new CorrectRecord(((RecordingResult.Waiting) sale).outboxIds().getFirst(), Optional.empty());
+        Supplier<RecordingResult> correct = () -> wine.asBrand(() -> MOVEMENTS.record(correction));
 
         assertThat(refused(wine.brand(), "CORRECTION correct [2]", correct)).isEqualTo(NOT_RECORDED);
         TestChannel.certified(correct.get());
@@ -124,22 +125,22 @@ class MovementRulesTest {
     @Test
     void itRefusesTheRowsOfAFileAndTheFillingOfCases() {
         TestChannel wine = TestChannel.of("Listed wine");
-        ImportingMovements importing = APPLICATION.the(ImportingMovements.class);
+        MovementImportService movementImportService = APPLICATION.the(MovementImportService.class);
         byte[] bytes = ("code,region\n" + wine.code(0) + ",FR-ARA\n").getBytes(StandardCharsets.UTF_8);
-        ImportOutcome.Preview run = (ImportOutcome.Preview)
-                RULE.refusing(() -> wine.asBrand(() -> importing.read("sell", bytes, ZoneOffset.UTC)));
-        Supplier<ImportOutcome> commit =
-                () -> wine.asBrand(() -> importing.commit(run.file().id(), true));
-        Supplier<Recorded> fill = () -> wine.asBrand(() -> MOVEMENTS.record(
+        ImportResult.Preview run = (ImportResult.Preview)
+                RULE.refusing(() -> wine.asBrand(() -> movementImportService.read("sell", bytes, ZoneOffset.UTC)));
+        Supplier<ImportResult> commit =
+                () -> wine.asBrand(() -> movementImportService.commit(run.file().id(), true));
+        Supplier<RecordingResult> fill = () -> wine.asBrand(() -> MOVEMENTS.record(
                 new FillCases(wine.items(6, 17), 6, true, (brand, count) -> List.of(), Optional.empty())));
 
         assertThat(run.check().faults())
                 .extracting(fault -> fault.why().in(ENGLISH))
                 .containsExactly(SENTENCE);
         assertThat(refused(wine.brand(), "PLAIN sell [1]", commit))
-                .isEqualTo(new ImportOutcome.Refused(FieldFault.of("", "movements.nothing")));
+                .isEqualTo(new ImportResult.Refused(FieldFault.of("", "movements.nothing")));
         assertThat(refused(wine.brand(), "PLAIN pack [12]", fill)).isEqualTo(NOT_RECORDED);
-        assertThat(commit.get()).isInstanceOf(ImportOutcome.Receipt.class);
+        assertThat(commit.get()).isInstanceOf(ImportResult.Receipt.class);
         TestChannel.certified(fill.get());
     }
 
@@ -147,16 +148,18 @@ class MovementRulesTest {
     void aGatePutsARefusedPartAsideWithTheRulesText() {
         WORKS.register(0, 0, "", GOOD);
         WORKS.ship(0, 0);
-        String gate = WORKS.gate(Sampling.NOTHING);
+        String gate = WORKS.gate(SamplingPlan.NOTHING);
 
         assertThat(RULE.refusing(() -> WORKS.scan(gate, WORKS.code(0)))).isEqualTo("QUARANTINE [AGAINST_RULE]");
         assertThat(asked()).containsExactly("GATE receive [1]");
         assertThat(newest(gate).words()).isEqualTo(SENTENCE);
         WORKS.settle();
         assertThat(WORKS.holder(0)).isEmpty();
-        Supplier<ClearingGates.Outcome> sendBack =
-                () -> WORKS.clerk(ClearingGates.class, it -> it.sendBack(WORKS.ref + "/0", "unwanted"));
-        assertThat(refused(WORKS.maker, "GATE ship [1]", sendBack)).isEqualTo(new ClearingGates.NotCleared(REFUSAL));
+        Supplier<GateClearingService.Outcome> sendBack = () -> WORKS.clerk(
+                GateClearingService.class,
+                gateClearingService -> gateClearingService.sendBack(WORKS.ref + "/0", "unwanted"));
+        assertThat(refused(WORKS.maker, "GATE ship [1]", sendBack))
+                .isEqualTo(new GateClearingService.NotCleared(REFUSAL));
 
         assertThat(WORKS.scan(gate, WORKS.code(0))).isEqualTo("ACCEPT");
     }
@@ -166,33 +169,35 @@ class MovementRulesTest {
         WORKS.register(2, 5, "", GOOD);
         String label = WORKS.pack(2, 5, 4).getFirst();
         WORKS.ship(2, 5);
-        String gate = WORKS.gate(Sampling.NOTHING);
+        String gate = WORKS.gate(SamplingPlan.NOTHING);
 
         assertThat(RULE.refusing(() -> WORKS.scan(gate, label))).isEqualTo("QUARANTINE [AGAINST_RULE]");
         String unit = newest(gate).unit().orElseThrow().id();
-        Supplier<ClearingGates.Outcome> open = () -> WORKS.clerk(ClearingGates.class, it -> it.open(unit));
-        assertThat(refused(WORKS.maker, "GATE receive [4]", open)).isEqualTo(new ClearingGates.NotCleared(REFUSAL));
+        Supplier<GateClearingService.Outcome> open =
+                () -> WORKS.clerk(GateClearingService.class, gateClearingService -> gateClearingService.open(unit));
+        assertThat(refused(WORKS.maker, "GATE receive [4]", open))
+                .isEqualTo(new GateClearingService.NotCleared(REFUSAL));
         WORKS.settle();
         assertThat(WORKS.holder(2)).isEmpty();
 
-        assertThat(open.get()).isEqualTo(new ClearingGates.Cleared(4, 0));
+        assertThat(open.get()).isEqualTo(new GateClearingService.Cleared(4, 0));
     }
 
     @Test
     void aSecondPersonCannotOverruleIt() {
         WORKS.register(1, 1, "", TestWorks.THICK);
         WORKS.ship(1, 1);
-        String gate = WORKS.gate(Sampling.NOTHING);
+        String gate = WORKS.gate(SamplingPlan.NOTHING);
         assertThat(RULE.refusing(() -> WORKS.scan(gate, WORKS.code(1)))).isEqualTo("QUARANTINE [OUT_OF_TOLERANCE]");
         String scan = newest(gate).id();
-        OverridingDecisions.Asked request =
-                (OverridingDecisions.Asked) WORKS.clerk(OverridingDecisions.class, it -> it.ask(scan, "it fits"));
-        Supplier<TwoPersons.Decision> approve =
-                () -> WORKS.admin(TwoPersons.class, it -> it.decide(request.approvalId(), true));
+        GateOverrideService.Asked request = (GateOverrideService.Asked)
+                WORKS.clerk(GateOverrideService.class, gateOverrideService -> gateOverrideService.ask(scan, "it fits"));
+        Supplier<ApprovalService.Decision> approve = () -> WORKS.admin(
+                ApprovalService.class, approvalService -> approvalService.decide(request.approvalId(), true));
 
         assertThat(refused(WORKS.maker, "GATE receive [1]", approve))
-                .isEqualTo(new TwoPersons.Hindered(REFUSAL.code(), REFUSAL.arguments()));
-        assertThat(approve.get()).isInstanceOf(TwoPersons.Decided.class);
+                .isEqualTo(new ApprovalService.Hindered(REFUSAL.code(), REFUSAL.arguments()));
+        assertThat(approve.get()).isInstanceOf(ApprovalService.Decided.class);
     }
 
     private static GateScan newest(String gate) {
@@ -208,27 +213,30 @@ class MovementRulesTest {
     void itRefusesEachStepAtABench() {
         WORKS.register(6, 7, "L-7", GOOD);
         WORKS.ship(6, 7);
-        String gate = WORKS.gate(Sampling.NOTHING);
+        String gate = WORKS.gate(SamplingPlan.NOTHING);
         assertThat(List.of(WORKS.scan(gate, WORKS.code(6)), WORKS.scan(gate, WORKS.code(7))))
                 .containsOnly("ACCEPT");
         String brake = WORKS.maker.product("Brake");
         String code = WORKS.codes(WORKS.maker.codes(brake, 1), 1).getFirst();
-        WORKS.admin(DesigningProducts.class, it -> it.save(brake, List.of(new Bill.Line(WORKS.seal, 2, Tracing.LOT))));
+        WORKS.admin(
+                BillOfMaterialService.class,
+                billOfMaterialService ->
+                        billOfMaterialService.save(brake, List.of(new Bill.Line(WORKS.seal, 2, TracingMode.LOT))));
         WORKS.settle();
-        AssemblingItems.Scanned bench =
-                new AssemblingItems.Scanned(code, List.of(), List.of(new AssemblyRecorder.Amount("L-7", 2)));
+        AssemblyService.Scanned bench =
+                new AssemblyService.Scanned(code, List.of(), List.of(new AssemblyRecorder.Amount("L-7", 2)));
         AssemblyRecorder.Flow made = new AssemblyRecorder.Flow(Stock.Flow.IN, 10, Optional.empty());
         String bolt = WORKS.maker.product("Bolt");
 
-        atBench("assemble [1, 2]", it -> it.assemble(bench, true, PLACE));
-        atBench("disassemble [1, 2]", it -> it.takeOut(bench, PLACE));
-        atBench("destroy [1]", it -> it.scrap(List.of(WORKS.code(6)), "torn", PLACE));
-        atBench("stock [10]", it -> it.count(bolt, "B-1", made, PLACE));
+        atBench("assemble [1, 2]", assemblyService -> assemblyService.assemble(bench, true, PLACE));
+        atBench("disassemble [1, 2]", assemblyService -> assemblyService.takeOut(bench, PLACE));
+        atBench("destroy [1]", assemblyService -> assemblyService.scrap(List.of(WORKS.code(6)), "torn", PLACE));
+        atBench("stock [10]", assemblyService -> assemblyService.count(bolt, "B-1", made, PLACE));
     }
 
-    private static void atBench(String expected, Function<AssemblingItems, Recorded> step) {
-        assertThat(refused(WORKS.maker, "ASSEMBLY " + expected, () -> WORKS.clerk(AssemblingItems.class, step)))
+    private static void atBench(String expected, Function<AssemblyService, RecordingResult> step) {
+        assertThat(refused(WORKS.maker, "ASSEMBLY " + expected, () -> WORKS.clerk(AssemblyService.class, step)))
                 .isEqualTo(NOT_RECORDED);
-        WORKS.recorded(WORKS.clerk(AssemblingItems.class, step));
+        WORKS.recorded(WORKS.clerk(AssemblyService.class, step));
     }
 }

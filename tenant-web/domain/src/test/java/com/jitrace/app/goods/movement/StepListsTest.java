@@ -8,7 +8,7 @@ import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.ReleaseAndPackGoods;
 import com.jitrace.app.goods.movement.step.Action;
 import com.jitrace.app.goods.movement.step.Step;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.unit.Sscc;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 class StepListsTest {
 
     private static final TestApplication APPLICATION = TestApplication.running();
-    private static final RecordingMovements MOVEMENTS = APPLICATION.the(RecordingMovements.class);
+    private static final MovementService MOVEMENTS = APPLICATION.the(MovementService.class);
     private static final Optional<PlaceInput> LYON = Optional.of(TestChannel.LYON);
     private static final int LISTS = TestSize.of("steps.lists", 30, 1);
     private static final int STEPS = 120;
@@ -111,7 +111,7 @@ class StepListsTest {
         return wine.asBrand(() -> {
             CheckedSteps checked = MOVEMENTS.check(steps);
             submissions.addAll(MOVEMENTS
-                    .record(checked, write -> (Recorded.Waiting) write.get())
+                    .record(checked, write -> (RecordingResult.Waiting) write.get())
                     .outboxIds());
             return checked.refused().stream()
                     .collect(Collectors.toMap(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.governance.customer.LicenceBalance.HeldLicence;
 import com.jitrace.app.governance.customer.LicenceBalance.LicenceWarning;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,7 +25,7 @@ class LicenceBalanceTest {
         assertThat(onDay(304, YEAR).warnings()).isEmpty();
         assertThat(onDay(305, YEAR).warnings()).containsExactly(LicenceWarning.ENDS_SOON);
         assertThat(onDay(365, YEAR).warnings()).containsExactly(LicenceWarning.ENDED);
-        assertThat(onDay(365, YEAR).nextChange()).isEqualTo(Chore.NEVER);
+        assertThat(onDay(365, YEAR).nextChange()).isEqualTo(ScheduledTask.NEVER);
         assertThat(onDay(1).warnings()).isEmpty();
     }
 

@@ -3,16 +3,16 @@ package com.jitrace.app.governance.ownkey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.goods.code.OrderingCodes;
-import com.jitrace.app.governance.ownkey.CountersigningDecisions.SigningRequest;
-import com.jitrace.app.governance.tier.AdmittingPartners;
+import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.governance.ownkey.CountersignatureService.SigningRequest;
+import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
-import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -34,9 +34,9 @@ class OwnKeyTest {
     private static final SecretKey FIRST = SecretKey.ofSeed(new byte[32]);
     private static final SecretKey SECOND = SecretKey.ofSeed(Arrays.copyOf(new byte[] {2}, 32));
 
-    private final ChangingOwnKey changing = APPLICATION.the(ChangingOwnKey.class);
-    private final CountersigningDecisions signing = APPLICATION.the(CountersigningDecisions.class);
-    private final OrderingCodes ordering = APPLICATION.the(OrderingCodes.class);
+    private final OwnKeyService ownKeyService = APPLICATION.the(OwnKeyService.class);
+    private final CountersignatureService countersignatureService = APPLICATION.the(CountersignatureService.class);
+    private final CodeOrderService codeOrderService = APPLICATION.the(CodeOrderService.class);
 
     private static <T> T admin(Supplier<T> work) {
         return BRAND.as(Role.BRAND_ADMIN, work);
@@ -52,22 +52,23 @@ class OwnKeyTest {
         return Base64.getEncoder().encodeToString(key.sign(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static ChangingOwnKey.OfferedKey offer(SecretKey key) {
-        return new ChangingOwnKey.OfferedKey(
+    private static OwnKeyService.OfferedKey offer(SecretKey key) {
+        return new OwnKeyService.OfferedKey(
                 key.publicKey().base64(), signature(key, "jitrace/v1/possession\n" + BRAND.party(BRAND)));
     }
 
     private List<FieldFault> signFirst(SecretKey key) {
-        SigningRequest request = signing.waiting().getFirst();
-        return signing.sign(request.submission(), request.notAfter(), signature(key, request.message()));
+        SigningRequest request = countersignatureService.waiting().getFirst();
+        return countersignatureService.sign(
+                request.submission(), request.notAfter(), signature(key, request.message()));
     }
 
     private long order() {
         String ref = BRAND.codes(WINE, 10);
-        return admin(() -> ordering.find(ref)).orElseThrow().outboxId();
+        return admin(() -> codeOrderService.find(ref)).orElseThrow().outboxId();
     }
 
-    private static OutboxRow.State state(long submission) {
+    private static OutboxMessage.State state(long submission) {
         return APPLICATION
                 .the(Outbox.class)
                 .find(BRAND.id(), submission)
@@ -81,31 +82,32 @@ class OwnKeyTest {
 
     @BeforeEach
     void register() {
-        settled(() -> changing.use(offer(FIRST)));
-        if (admin(signing::count) > 0) {
-            boolean stillFirst = admin(changing::current)
+        settled(() -> ownKeyService.use(offer(FIRST)));
+        if (admin(countersignatureService::count) > 0) {
+            boolean stillFirst = admin(ownKeyService::current)
                     .pub()
                     .equals(Optional.of(FIRST.publicKey().base64()));
             settled(() -> signFirst(stillFirst ? FIRST : SECOND));
         }
-        assertThat(admin(changing::current).pub()).contains(FIRST.publicKey().base64());
+        assertThat(admin(ownKeyService::current).pub())
+                .contains(FIRST.publicKey().base64());
     }
 
     @Test
     void ordersWaitWithOneNotificationAndADeclinedOneFreesItsCodes() {
-        long left = admin(ordering::left);
+        long left = admin(codeOrderService::left);
         int notified = notifications().size();
         long signed = order();
         long declined = order();
         assertThat(settled(() -> signFirst(SECOND))).hasSize(1);
-        assertThat(state(signed)).isEqualTo(OutboxRow.State.HELD);
-        assertThatThrownBy(() -> BRAND.as(Role.BRAND_USER, () -> signing.decline(declined)))
-                .isInstanceOf(NotAllowed.class);
+        assertThat(state(signed)).isEqualTo(OutboxMessage.State.HELD);
+        assertThatThrownBy(() -> BRAND.as(Role.BRAND_USER, () -> countersignatureService.decline(declined)))
+                .isInstanceOf(AccessDeniedException.class);
         settled(() -> signFirst(FIRST));
-        settled(() -> signing.decline(declined));
-        assertThat(settled(() -> signing.decline(signed))).hasSize(1);
-        assertThat(state(signed)).isEqualTo(OutboxRow.State.FINAL);
-        assertThat(admin(ordering::left)).isEqualTo(left - 10);
+        settled(() -> countersignatureService.decline(declined));
+        assertThat(settled(() -> countersignatureService.decline(signed))).hasSize(1);
+        assertThat(state(signed)).isEqualTo(OutboxMessage.State.FINAL);
+        assertThat(admin(codeOrderService::left)).isEqualTo(left - 10);
         assertThat(notifications().stream().skip(notified).filter(kind -> kind.startsWith("ownkey.")))
                 .containsExactly("ownkey.waiting", "ownkey.declined");
     }
@@ -114,49 +116,50 @@ class OwnKeyTest {
     void aNewPartnerIsAdmittedAndOnlyItsAuthorisationWaits() {
         PartnerForm form =
                 new PartnerForm("Keyholder's merchant", "keyholders-merchant", "", "distributor", "FR", 30, false);
-        var admitted = (AdmittingPartners.Admitted)
-                settled(() -> APPLICATION.the(AdmittingPartners.class).admit("", form));
-        assertThat(admin(signing::waiting).getFirst().names()).containsEntry(admitted.party(), form.name());
+        var admitted = (PartnerAdmissionService.Admitted)
+                settled(() -> APPLICATION.the(PartnerAdmissionService.class).admit("", form));
+        assertThat(admin(countersignatureService::waiting).getFirst().names())
+                .containsEntry(admitted.party(), form.name());
         settled(() -> signFirst(FIRST));
-        assertThat(state(admitted.submission())).isEqualTo(OutboxRow.State.FINAL);
+        assertThat(state(admitted.submission())).isEqualTo(OutboxMessage.State.FINAL);
     }
 
     @Test
     void aRequestComesBackWhenTheChainFindsItsSignatureOutdated() {
-        settled(() -> changing.use(offer(SECOND)));
+        settled(() -> ownKeyService.use(offer(SECOND)));
         long order = order();
         assertThat(admin(() -> signFirst(FIRST))).isEmpty();
         assertThat(settled(() -> signFirst(FIRST))).isEmpty();
-        assertThat(state(order)).as("the key changed first").isEqualTo(OutboxRow.State.HELD);
+        assertThat(state(order)).as("the key changed first").isEqualTo(OutboxMessage.State.HELD);
         assertThat(admin(() -> signFirst(SECOND))).isEmpty();
         APPLICATION.clock().move(Duration.ofHours(25));
         APPLICATION.settle();
-        assertThat(state(order)).as("the signature expired").isEqualTo(OutboxRow.State.HELD);
+        assertThat(state(order)).as("the signature expired").isEqualTo(OutboxMessage.State.HELD);
         settled(() -> signFirst(SECOND));
-        assertThat(state(order)).isEqualTo(OutboxRow.State.FINAL);
+        assertThat(state(order)).isEqualTo(OutboxMessage.State.FINAL);
     }
 
     @Test
     void givingUpTheKeySendsWhatWaited() {
         long order = order();
-        settled(changing::giveUp);
-        assertThat(state(order)).isEqualTo(OutboxRow.State.HELD);
+        settled(ownKeyService::giveUp);
+        assertThat(state(order)).isEqualTo(OutboxMessage.State.HELD);
         settled(() -> signFirst(FIRST));
-        assertThat(state(order)).isEqualTo(OutboxRow.State.FINAL);
+        assertThat(state(order)).isEqualTo(OutboxMessage.State.FINAL);
     }
 
     @Test
     void aLostKeyLapsesAndAnUnsignedVetoDoesNotBringItBack() {
         long order = order();
-        settled(() -> changing.reportLost(Optional.empty()));
+        settled(() -> ownKeyService.reportLost(Optional.empty()));
         assertThat(notifications()).endsWith("ownkey.lost");
-        settled(changing::veto);
+        settled(ownKeyService::veto);
         APPLICATION.upkeep();
-        assertThat(state(order)).isEqualTo(OutboxRow.State.HELD);
+        assertThat(state(order)).isEqualTo(OutboxMessage.State.HELD);
         APPLICATION.clock().move(Duration.ofDays(14).plusMinutes(1));
         APPLICATION.upkeep();
         APPLICATION.settle();
-        assertThat(state(order)).isEqualTo(OutboxRow.State.FINAL);
-        assertThat(admin(changing::current).pub()).isEmpty();
+        assertThat(state(order)).isEqualTo(OutboxMessage.State.FINAL);
+        assertThat(admin(ownKeyService::current).pub()).isEmpty();
     }
 }

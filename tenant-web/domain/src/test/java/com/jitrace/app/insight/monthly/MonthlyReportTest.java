@@ -5,39 +5,39 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
-import com.jitrace.app.channel.alert.RaisingAlerts;
-import com.jitrace.app.channel.alert.Strength;
+import com.jitrace.app.channel.alert.AlertRecorder;
+import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.channel.casework.CaseDecision;
-import com.jitrace.app.channel.casework.DecidingCases;
-import com.jitrace.app.consumer.scananalysis.Addition;
-import com.jitrace.app.consumer.scananalysis.Check;
+import com.jitrace.app.channel.casework.CaseDecisionService;
+import com.jitrace.app.consumer.scananalysis.CheckIncrement;
+import com.jitrace.app.consumer.scananalysis.CheckWriter;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.scananalysis.CountedCheck;
 import com.jitrace.app.consumer.scananalysis.ItemWay;
-import com.jitrace.app.consumer.scananalysis.Source;
-import com.jitrace.app.consumer.scananalysis.StoringChecks;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.consumer.scananalysis.SourceNetwork;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
-import com.jitrace.app.organisation.account.ChoosingMail;
+import com.jitrace.app.organisation.account.AccessDeniedException;
+import com.jitrace.app.organisation.account.MailPreferenceService;
 import com.jitrace.app.organisation.account.Mailbox;
-import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.account.Team;
-import com.jitrace.app.organisation.mail.Recipient;
-import com.jitrace.app.organisation.mail.SendingMail;
+import com.jitrace.app.organisation.account.TeamService;
+import com.jitrace.app.organisation.mail.MailRecipient;
+import com.jitrace.app.organisation.mail.MailWorker;
 import com.jitrace.app.organisation.mail.SmtpServer;
-import com.jitrace.app.organisation.site.ManagingSites;
+import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import com.jitrace.app.testing.TestPeople;
@@ -82,7 +82,7 @@ class MonthlyReportTest {
 
     /** Returns the present month there. */
     private static YearMonth chooseShanghai() {
-        CHANNEL.asBrand(() -> APPLICATION.the(ManagingSites.class).chooseZone(SHANGHAI.getId()));
+        CHANNEL.asBrand(() -> APPLICATION.the(SiteService.class).chooseZone(SHANGHAI.getId()));
         return YearMonth.from(APPLICATION.clock().instant().atZone(SHANGHAI));
     }
 
@@ -99,57 +99,57 @@ class MonthlyReportTest {
         // a check of a past day counts at that day's end, when the next month has begun in Shanghai
         LocalDate eve = MONTH.atDay(1).minusDays(1);
         APPLICATION
-                .the(StoringChecks.class)
+                .the(CheckWriter.class)
                 .store(
                         BRAND,
                         List.of(
-                                check(40, eve.minusDays(1), new Addition.Reader("FR-ARA")),
-                                check(41, eve, new Addition.Reader("")),
-                                check(41, eve, new Addition.Placed("FR-ARA")),
-                                check(41, MONTH.atDay(1), new Addition.Reader("FR-IDF")),
-                                check(42, MONTH.atDay(1), new Addition.Reader("FR-IDF")),
-                                check(43, MONTH.atDay(1), new Addition.Reader(""))));
+                                check(40, eve.minusDays(1), new CheckIncrement.Reader("FR-ARA")),
+                                check(41, eve, new CheckIncrement.Reader("")),
+                                check(41, eve, new CheckIncrement.Placed("FR-ARA")),
+                                check(41, MONTH.atDay(1), new CheckIncrement.Reader("FR-IDF")),
+                                check(42, MONTH.atDay(1), new CheckIncrement.Reader("FR-IDF")),
+                                check(43, MONTH.atDay(1), new CheckIncrement.Reader(""))));
         raise("first");
         long second = raise("second");
-        CHANNEL.asBrand(
-                () -> APPLICATION.the(DecidingCases.class).decide(second, CaseDecision.CONFIRMED, "Seen in a shop"));
+        CHANNEL.asBrand(() ->
+                APPLICATION.the(CaseDecisionService.class).decide(second, CaseDecision.CONFIRMED, "Seen in a shop"));
     }
 
     private static long record(MovementCommand command) {
-        Recorded recorded =
-                CHANNEL.asBrand(() -> APPLICATION.the(RecordingMovements.class).record(command));
+        RecordingResult recorded =
+                CHANNEL.asBrand(() -> APPLICATION.the(MovementService.class).record(command));
         TestChannel.certified(recorded);
-        return ((Recorded.Waiting) recorded).outboxIds().getFirst();
+        return ((RecordingResult.Waiting) recorded).outboxIds().getFirst();
     }
 
-    private static Check check(int item, LocalDate day, Addition addition) {
-        return new Check(
+    private static CountedCheck check(int item, LocalDate day, CheckIncrement addition) {
+        return new CountedCheck(
                 new CheckedItem(BRAND, CHANNEL.ref(), item, CHANNEL.product(), "", "released", 0, ItemWay.UNKNOWN),
                 day.toEpochDay(),
                 addition,
                 "",
-                Source.of("192.0.2.1"));
+                SourceNetwork.of("192.0.2.1"));
     }
 
     private static long raise(String subject) {
         AlertFinding finding = new AlertFinding(
                 AlertKind.DIVERSION,
                 subject,
-                Strength.WEAK,
+                AlertStrength.WEAK,
                 CHANNEL.shop().party(CHANNEL.brand()),
                 AlertFinding.Goods.MIXED,
                 new AlertFinding.Extent(1, 1, List.of("FR")),
                 List.of());
         return APPLICATION
                 .the(Databases.class)
-                .inTransaction(BRAND, () -> APPLICATION.the(RaisingAlerts.class).raise(finding))
+                .inTransaction(BRAND, () -> APPLICATION.the(AlertRecorder.class).raise(finding))
                 .orElseThrow()
                 .id();
     }
 
     private static MonthlyReport read(Role role, Texts text) {
         return CHANNEL.brand()
-                .as(role, () -> APPLICATION.the(ReadingMonthlyReports.class).read("no month", text));
+                .as(role, () -> APPLICATION.the(MonthlyReportService.class).read("no month", text));
     }
 
     @Test
@@ -166,14 +166,14 @@ class MonthlyReportTest {
         assertThat(report.cases())
                 .contains(new Line<>("Open at the end of the month", 1L, 0L), new Line<>("Closed: Confirmed", 1L, 0L));
         assertThat(report.summary(ENGLISH)).isEqualTo("Checks: 4 (1). Scan rate: 5% (–). New cases: 2 (0).");
-        assertThatThrownBy(() -> read(Role.CLERK, ENGLISH)).isInstanceOf(NotAllowed.class);
+        assertThatThrownBy(() -> read(Role.CLERK, ENGLISH)).isInstanceOf(AccessDeniedException.class);
     }
 
     @Test
     void aLongReportIsSummedUpOnceAMinute() {
         YearMonth month = MONTH.minusMonths(4);
         Supplier<MonthlyReport> report = () -> CHANNEL.asBrand(
-                () -> APPLICATION.the(ReadingMonthlyReports.class).read(month.toString(), ENGLISH));
+                () -> APPLICATION.the(MonthlyReportService.class).read(month.toString(), ENGLISH));
         assertThat(report.get().markets()).isEmpty();
         checkInEachCountry(month.atDay(10));
         assertThat(report.get().markets().getFirst().now().checks()).isOne();
@@ -236,13 +236,13 @@ class MonthlyReportTest {
         colleague("yes@monthly.example");
         APPLICATION.as(colleague("no@monthly.example"), () -> {
             APPLICATION
-                    .the(ChoosingMail.class)
+                    .the(MailPreferenceService.class)
                     .choose(Map.of(Mailbox.Topic.MONTHLY, Mailbox.Pace.NEVER), Language.ENGLISH);
             return true;
         });
-        MailingMonthlyReports mailing = APPLICATION.the(MailingMonthlyReports.class);
-        mailing.run(BRAND);
-        mailing.run(BRAND);
+        MonthlyReportMailTask monthlyReportMailTask = APPLICATION.the(MonthlyReportMailTask.class);
+        monthlyReportMailTask.run(BRAND);
+        monthlyReportMailTask.run(BRAND);
 
         assertThat(inbox("no@monthly.example")).as("the invitation").hasSize(1);
         assertThat(inbox("yes@monthly.example")).hasSize(2);
@@ -251,9 +251,10 @@ class MonthlyReportTest {
             assertThat(new PDFTextStripper().getText(pdf))
                     .contains("Report for " + ENGLISH.month(MONTH.minusMonths(1)), "France 1 (0)");
         }
-        Chore.Schedule schedule = mailing.schedule(BRAND);
-        long due =
-                APPLICATION.the(Databases.class).inTransaction(BRAND, () -> schedule.dueAt(new Chore.Look(0, false)));
+        ScheduledTask.Schedule schedule = monthlyReportMailTask.schedule(BRAND);
+        long due = APPLICATION
+                .the(Databases.class)
+                .inTransaction(BRAND, () -> schedule.dueAt(new ScheduledTask.Look(0, false)));
         assertThat(Instant.ofEpochMilli(due))
                 .isEqualTo(MONTH.plusMonths(1)
                         .atDay(1)
@@ -264,14 +265,14 @@ class MonthlyReportTest {
 
     private static SignedIn colleague(String address) throws IOException, MessagingException {
         CHANNEL.asBrand(() -> APPLICATION
-                .the(Team.class)
-                .invite(address, address, Set.of(Role.BRAND_USER), Recipient.read(address, Language.ENGLISH)));
+                .the(TeamService.class)
+                .invite(address, address, Set.of(Role.BRAND_USER), MailRecipient.read(address, Language.ENGLISH)));
         return TestPeople.join(
                 lastMail(address).getBodyPart(0).getContent().toString().strip().replaceFirst("(?s).*=", ""));
     }
 
     private static List<String> inbox(String address) {
-        APPLICATION.the(SendingMail.class).round();
+        APPLICATION.the(MailWorker.class).round();
         return APPLICATION.the(SmtpServer.class).to(address);
     }
 

@@ -2,7 +2,7 @@ package com.jitrace.app.insight.numbers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -26,17 +26,18 @@ class OverviewQueriesTest {
         wine.receive(wine.items(0, 19));
         wine.sell(wine.items(0, 4));
         TestChannel.certified(wine.asShop(() -> APPLICATION
-                .the(RecordingMovements.class)
+                .the(MovementService.class)
                 .record(new ReturnGoods(wine.items(4, 4), Optional.of(TestChannel.HAMBURG)))));
 
         assertThat(wine.asBrand(() -> overviewQueries.byRegion(month)))
-                .isEqualTo(Map.of("FR-ARA", new Figures(30, 10, 0, 0, 0), "DE-HH", new Figures(16, 0, 0, 4, 0)));
+                .isEqualTo(
+                        Map.of("FR-ARA", new StockFigures(30, 10, 0, 0, 0), "DE-HH", new StockFigures(16, 0, 0, 4, 0)));
         assertThat(wine.asBrand(() -> overviewQueries.byHolder(month)))
-                .containsEntry(wine.shop().party(wine.brand()), new Figures(16, 10, 0, 4, 0));
+                .containsEntry(wine.shop().party(wine.brand()), new StockFigures(16, 10, 0, 4, 0));
         assertThat(wine.asBrand(() -> overviewQueries.byProduct(month)).values())
-                .containsExactly(new Figures(46, 10, 0, 4, 0));
+                .containsExactly(new StockFigures(46, 10, 0, 4, 0));
         assertThat(wine.asShop(() -> overviewQueries.byProduct(month)).values())
-                .containsExactly(new Figures(16, 10, 0, 4, 0));
+                .containsExactly(new StockFigures(16, 10, 0, 4, 0));
         assertThat(wine.asBrand(() -> overviewQueries.byDay(month)))
                 .containsOnlyKeys(LocalDate.now(APPLICATION.clock()));
     }

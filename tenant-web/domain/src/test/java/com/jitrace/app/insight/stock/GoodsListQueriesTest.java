@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
-import com.jitrace.app.goods.packing.PackingIntoCases;
+import com.jitrace.app.goods.packing.CasePackingService;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -61,7 +61,7 @@ class GoodsListQueriesTest {
         assertThat(wine.asBrand(
                         () -> goodsListQueries.items(new GoodsFilter("酒", "酒", "酒", "酒", GoodsFilter.Stage.CURRENT))))
                 .isZero();
-        assertThatThrownBy(() -> wine.brand().as(Role.CLERK, this::rows)).isInstanceOf(NotAllowed.class);
+        assertThatThrownBy(() -> wine.brand().as(Role.CLERK, this::rows)).isInstanceOf(AccessDeniedException.class);
     }
 
     @Test
@@ -85,9 +85,9 @@ class GoodsListQueriesTest {
 
     @Test
     void aRowThatLiesOnAPalletTravelsAsThatPallet() {
-        PackingIntoCases.Packed packed = (PackingIntoCases.Packed) wine.asBrand(() -> APPLICATION
-                .the(PackingIntoCases.class)
-                .pack(new PackingIntoCases.Line(wine.items(60, 71), "", 6, true), Optional.of(TestChannel.HAMBURG)));
+        CasePackingService.Packed packed = (CasePackingService.Packed) wine.asBrand(() -> APPLICATION
+                .the(CasePackingService.class)
+                .pack(new CasePackingService.Line(wine.items(60, 71), "", 6, true), Optional.of(TestChannel.HAMBURG)));
         APPLICATION.settle();
         wine.ship(wine.asBrand(
                         () -> goodsListQueries.chosen(Set.of(rows().getLast().key())))
@@ -106,9 +106,8 @@ class GoodsListQueriesTest {
 
     @Test
     void anOrderNamesItsLastItemsThatAreNotReleased() {
-        TestChannel.certified(wine.asBrand(() -> APPLICATION
-                .the(RecordingMovements.class)
-                .record(new ReleaseGoods(wine.items(65, 79), Optional.empty()))));
+        TestChannel.certified(wine.asBrand(() ->
+                APPLICATION.the(MovementService.class).record(new ReleaseGoods(wine.items(65, 79), Optional.empty()))));
 
         assertThat(wine.asBrand(APPLICATION.the(ProductListQueries.class)::unreleased))
                 .containsEntry(wine.ref(), new ProductListQueries.Unreleased(80, 99, 5));

@@ -3,8 +3,8 @@ package com.jitrace.app.insight.stock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.jitrace.app.goods.lot.DatingLots;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.lot.LotService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -31,7 +31,7 @@ class PartlySoldCaseTest {
     @BeforeAll
     static void sellFromACase() {
         TestChannel.certified(WINE.asBrand(() -> APPLICATION
-                .the(RecordingMovements.class)
+                .the(MovementService.class)
                 .record(new PackGoods(WINE.items(0, 11), Optional.empty(), Optional.empty(), Optional.empty()))));
         Selection box = new Selection.OfUnit(APPLICATION
                 .the(Databases.class)
@@ -71,10 +71,10 @@ class PartlySoldCaseTest {
                 .extracting(UnitListQueries.UnitRow::items)
                 .contains(Map.of(WINE.ref(), 9L));
         assertThat(WINE.asBrand(() -> APPLICATION
-                        .the(DatingLots.class)
+                        .the(LotService.class)
                         .page(new ListQuery("Partly sold wine", "", false, 1, 5))
                         .rows()))
-                .extracting(DatingLots.LotRow::items, DatingLots.LotRow::unsold)
+                .extracting(LotService.LotRow::items, LotService.LotRow::unsold)
                 .containsExactly(tuple(60L, 57L));
     }
 
@@ -83,7 +83,7 @@ class PartlySoldCaseTest {
         GoodsGroup sold = WINE.asShop(() -> row(GoodsFilter.Stage.SOLD).group());
 
         assertThat(WINE.asShop(() -> APPLICATION
-                        .the(KnownLots.class)
+                        .the(LotLabelLookup.class)
                         .among(
                                 List.of(sold),
                                 APPLICATION.the(GoodsNameQueries.class).products(List.of(WINE.ref())))))

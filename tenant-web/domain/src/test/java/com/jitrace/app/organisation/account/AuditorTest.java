@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Auditors can read everything but change only their own password. */
 class AuditorTest {
-    private static final Set<String> CHANGES = Set.of("OwnAccount.changePassword");
+    private static final Set<String> CHANGES = Set.of("OwnPasswordService.changePassword");
     private static final Set<String> READ_ONLY_VERBS = Set.of("GET", "HEAD");
 
     @Test
@@ -33,7 +33,7 @@ class AuditorTest {
                 }
             }
         }
-        assertThat(open).contains("ReadingSecurityLog.find");
+        assertThat(open).contains("SecurityLogService.find");
         assertThat(open.stream().filter(AuditorTest::changes).collect(Collectors.toSet()))
                 .isSubsetOf(CHANGES);
     }

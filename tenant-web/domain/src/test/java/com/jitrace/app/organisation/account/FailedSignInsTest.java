@@ -5,9 +5,9 @@ import static com.jitrace.app.testing.TestPeople.colleague;
 import static com.jitrace.app.testing.TestPeople.signInFrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.governance.Applying;
+import com.jitrace.app.governance.ApplicantStatusService;
+import com.jitrace.app.governance.BrandApplicationService;
 import com.jitrace.app.governance.BrandRequest;
-import com.jitrace.app.governance.FollowingApplication;
 import com.jitrace.app.organisation.credential.FailedSignInRepository;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -26,13 +26,16 @@ class FailedSignInsTest {
     @Test
     void aKnownAndAnUnknownNameGetTheSameAnswersAndTheOwnerComesInFromAnotherNet() {
         colleague(ADMIN, "anne@guessed", Role.CLERK);
-        assertThat(guesses("anne@guessed")).isEqualTo(guesses("anne@nowhere")).contains(new Accounts.WaitFirst(2));
-        assertThat(signInFrom("192.0.2.99", "anne@guessed", PASSWORD)).isInstanceOf(Accounts.WaitFirst.class);
-        assertThat(signInFrom("192.0.2.99", "änne@guessed", PASSWORD)).isInstanceOf(Accounts.WrongNameOrPassword.class);
-        assertThat(signInFrom("198.51.100.1", "Anne@guessed", PASSWORD)).isInstanceOf(Accounts.Welcome.class);
+        assertThat(guesses("anne@guessed"))
+                .isEqualTo(guesses("anne@nowhere"))
+                .contains(new AccountService.WaitFirst(2));
+        assertThat(signInFrom("192.0.2.99", "anne@guessed", PASSWORD)).isInstanceOf(AccountService.WaitFirst.class);
+        assertThat(signInFrom("192.0.2.99", "änne@guessed", PASSWORD))
+                .isInstanceOf(AccountService.WrongNameOrPassword.class);
+        assertThat(signInFrom("198.51.100.1", "Anne@guessed", PASSWORD)).isInstanceOf(AccountService.Welcome.class);
     }
 
-    private static List<Accounts.SignIn> guesses(String login) {
+    private static List<AccountService.SignIn> guesses(String login) {
         return IntStream.range(0, 7)
                 .mapToObj(i -> signInFrom("192.0.2." + i, login, "a guess"))
                 .toList();
@@ -55,14 +58,14 @@ class FailedSignInsTest {
     @Test
     void anApplicationDoesNotTellThatANameExists() {
         colleague(ADMIN, "taken@guessed", Role.CLERK);
-        Applying.Applied applied = (Applying.Applied) APPLICATION
-                .the(Applying.class)
+        BrandApplicationService.Applied applied = (BrandApplicationService.Applied) APPLICATION
+                .the(BrandApplicationService.class)
                 .apply(
                         new BrandRequest(
                                 "Curious Ltd", "", "Curious", "curious.example", "4099001", "C", "taken@guessed", 1),
                         Optional.empty());
         assertThat(APPLICATION
-                        .the(FollowingApplication.class)
+                        .the(ApplicantStatusService.class)
                         .look(applied.key())
                         .orElseThrow()
                         .loginFree())

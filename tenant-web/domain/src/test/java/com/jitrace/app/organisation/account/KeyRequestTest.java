@@ -12,23 +12,23 @@ class KeyRequestTest {
     @Test
     void aKeyEndsAfterAYearAtTheLatestAndAtOnceWhenRevoked() {
         ApiKey key = new ApiKey(
-                "hash", "id", "account", new KeyRequest(" till ", Set.of(Scope.READ), Duration.ofDays(1)), 1000);
+                "hash", "id", "account", new KeyRequest(" till ", Set.of(ApiKeyScope.READ), Duration.ofDays(1)), 1000);
         assertThat(key.label()).isEqualTo("till");
         assertThat(key.validAt(1000)).isTrue();
         assertThat(key.validAt(1000 + Duration.ofDays(1).toMillis())).isFalse();
         key.revoke(2000);
         assertThat(key.validAt(2001)).isFalse();
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new KeyRequest("x", Set.of(Scope.READ), Duration.ofDays(367)));
+                .isThrownBy(() -> new KeyRequest("x", Set.of(ApiKeyScope.READ), Duration.ofDays(367)));
         assertThatIllegalArgumentException().isThrownBy(() -> new KeyRequest("x", Set.of(), Duration.ofDays(1)));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new KeyRequest(" ", Set.of(Scope.ALL), Duration.ofDays(1)));
+                .isThrownBy(() -> new KeyRequest(" ", Set.of(ApiKeyScope.ALL), Duration.ofDays(1)));
     }
 
     @Test
     void anInvitationIsGoodOnceAndForSevenDays() {
         Invitee guest = new Invitee("anne@helan", "Anne", Set.of(Role.BRAND_USER), false);
-        long end = 1000 + Invitations.VALID.toMillis();
+        long end = 1000 + InvitationService.VALID.toMillis();
         Invitation invitation =
                 new Invitation("id", "hash", new OrganisationId("a".repeat(32)), guest, "by").between(1000, end);
         assertThat(invitation.openAt(1000)).isTrue();

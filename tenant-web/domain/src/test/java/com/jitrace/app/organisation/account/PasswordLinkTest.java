@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Test;
 
 class PasswordLinkTest {
     private static final long MADE = 1_000_000;
-    private static final long ENDS = MADE + PasswordLinks.VALID.toMillis();
+    private static final long ENDS = MADE + PasswordLinkService.VALID.toMillis();
     private final Account anne = account("a", "anne@helan", Role.BRAND_USER);
     private final PasswordLink link = new PasswordLink("hash", anne, "b".repeat(32), MADE, ENDS);
 
     @Test
     void itOpensItsAccountForADayAndOnce() {
-        assertThat(PasswordLinks.VALID).hasHours(24);
+        assertThat(PasswordLinkService.VALID).hasHours(24);
         assertThat(link.opens(anne, MADE)).isTrue();
         assertThat(link.opens(anne, ENDS - 1)).isTrue();
         assertThat(link.opens(anne, ENDS)).isFalse();
@@ -41,13 +41,13 @@ class PasswordLinkTest {
     @Test
     void nobodyGetsOneForTheOwnAccountAnOperatorOrADisabledOne() {
         SignedIn admin = account("d", "mei@helan", Role.BRAND_ADMIN).signedIn("Helan Estate");
-        assertThat(HelpingWithPasswords.refusal("a".repeat(32), Set.of(Role.BRAND_USER), false, admin))
+        assertThat(PasswordResetService.refusal("a".repeat(32), Set.of(Role.BRAND_USER), false, admin))
                 .isEmpty();
-        assertThat(HelpingWithPasswords.refusal("d".repeat(32), Set.of(Role.BRAND_ADMIN), false, admin))
+        assertThat(PasswordResetService.refusal("d".repeat(32), Set.of(Role.BRAND_ADMIN), false, admin))
                 .contains("password.link-self");
-        assertThat(HelpingWithPasswords.refusal("a".repeat(32), Set.of(Role.OPERATOR), false, admin))
+        assertThat(PasswordResetService.refusal("a".repeat(32), Set.of(Role.OPERATOR), false, admin))
                 .contains("password.link-operator");
-        assertThat(HelpingWithPasswords.refusal("a".repeat(32), Set.of(Role.BRAND_USER), true, admin))
+        assertThat(PasswordResetService.refusal("a".repeat(32), Set.of(Role.BRAND_USER), true, admin))
                 .contains("password.link-disabled");
     }
 

@@ -6,7 +6,7 @@ import static com.jitrace.app.testing.TestPeople.news;
 import static com.jitrace.app.testing.TestPeople.signInFrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.upkeep.TestSweeps;
 import com.jitrace.app.testing.TestApplication;
@@ -22,7 +22,7 @@ class SecurityLogTest {
             TestOrganisation.partner(APPLICATION, "Log").person(Role.DISTRIBUTOR);
 
     private final SecurityLog log = APPLICATION.the(SecurityLog.class);
-    private final ReadingSecurityLog reading = APPLICATION.the(ReadingSecurityLog.class);
+    private final SecurityLogService securityLogService = APPLICATION.the(SecurityLogService.class);
 
     @Test
     void aChangedOrRemovedEntryIsFound() {
@@ -31,40 +31,40 @@ class SecurityLogTest {
                         after(
                                 who,
                                 "INSERT INTO security_event (kind, account_id, who, subject, at) VALUES ('JOINED', '', 'without hash', '', 1)"))
-                .isEqualTo(new ReadingSecurityLog.Check(true, 0));
+                .isEqualTo(new SecurityLogService.Check(true, 0));
         List.of("a", "b", "c", "d 酒 ", "e").forEach(subject -> log.record(who, SecurityEvent.Kind.EXPORT, subject));
-        assertThat(APPLICATION.as(who, reading::check)).isEqualTo(new ReadingSecurityLog.Check(true, 5));
+        assertThat(APPLICATION.as(who, securityLogService::check)).isEqualTo(new SecurityLogService.Check(true, 5));
         assertThat(after(who, "DELETE FROM security_event WHERE subject = 'e'"))
-                .isEqualTo(new ReadingSecurityLog.Check(false, 4));
+                .isEqualTo(new SecurityLogService.Check(false, 4));
         assertThat(after(who, "UPDATE security_event SET who = 'x' WHERE subject = 'c'"))
-                .isEqualTo(new ReadingSecurityLog.Check(false, 2));
-        assertThat(after(who, "UPDATE security_event SET hash = ''")).isEqualTo(new ReadingSecurityLog.Check(false, 0));
+                .isEqualTo(new SecurityLogService.Check(false, 2));
+        assertThat(after(who, "UPDATE security_event SET hash = ''")).isEqualTo(new SecurityLogService.Check(false, 0));
     }
 
     @Test
     void oldEntriesLoseNamesAndAddressesAndTheRestIsStillChecked() {
         SignedIn who = TestOrganisation.partner(APPLICATION, "Aged").person(Role.AUDITOR);
-        try (Caller.Visit visit = new Caller("192.0.2.9").enter()) {
+        try (RequestOrigin.Visit visit = new RequestOrigin("192.0.2.9").enter()) {
             List.of("old", "young").forEach(subject -> log.record(who, SecurityEvent.Kind.EXPORT, subject));
         }
         after(who, "UPDATE security_event SET at = " + TestSweeps.daysAgo(731) + " WHERE subject = 'old'");
         TestSweeps.of(who.organisation());
-        assertThat(APPLICATION.as(who, () -> reading.find("", "", Long.MAX_VALUE, 9)))
+        assertThat(APPLICATION.as(who, () -> securityLogService.find("", "", Long.MAX_VALUE, 9)))
                 .extracting(SecurityEvent::address)
                 .containsExactly("192.0.2.9", "");
-        assertThat(APPLICATION.as(who, reading::check)).isEqualTo(new ReadingSecurityLog.Check(true, 1));
+        assertThat(APPLICATION.as(who, securityLogService::check)).isEqualTo(new SecurityLogService.Check(true, 1));
         assertThat(after(who, "UPDATE security_event SET who = '', subject = '', address = ''")
                         .whole())
                 .isFalse();
     }
 
-    private ReadingSecurityLog.Check after(SignedIn who, String change) {
+    private SecurityLogService.Check after(SignedIn who, String change) {
         APPLICATION
                 .the(Databases.class)
                 .of(
                         who.organisation(),
                         session -> session.createNativeMutationQuery(change).executeUpdate());
-        return APPLICATION.as(who, reading::check);
+        return APPLICATION.as(who, securityLogService::check);
     }
 
     @Test
@@ -76,7 +76,7 @@ class SecurityLogTest {
             }
         }
         assertThat(find("eager", "EXPORT")).hasSize(30);
-        assertThat(APPLICATION.as(ADMIN, reading::check).whole()).isTrue();
+        assertThat(APPLICATION.as(ADMIN, securityLogService::check).whole()).isTrue();
         assertThat(news(ADMIN)).containsExactly("security.exports eager@log");
     }
 
@@ -95,6 +95,6 @@ class SecurityLogTest {
     }
 
     private List<SecurityEvent> find(String words, String kind) {
-        return APPLICATION.as(ADMIN, () -> reading.find(words, kind, Long.MAX_VALUE, 100));
+        return APPLICATION.as(ADMIN, () -> securityLogService.find(words, kind, Long.MAX_VALUE, 100));
     }
 }

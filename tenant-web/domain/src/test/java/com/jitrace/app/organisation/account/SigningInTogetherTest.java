@@ -2,9 +2,9 @@ package com.jitrace.app.organisation.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.limit.Busy;
-import com.jitrace.app.organisation.credential.Passwords;
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.limit.NoFreeSlotException;
+import com.jitrace.app.organisation.credential.PasswordHasher;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.FullSlots;
@@ -26,33 +26,34 @@ class SigningInTogetherTest {
     private static final int FREE_TRIES = 5;
 
     private final TestApplication application = TestApplication.running();
-    private final Accounts accounts = application.the(Accounts.class);
+    private final AccountService accountService = application.the(AccountService.class);
 
     @Test
     void eachWrongTryCountsAndTheLaterOnesMustWait() throws Exception {
         String login = someone();
-        Callable<Accounts.SignIn> guess = () -> guess(login);
+        Callable<AccountService.SignIn> guess = () -> guess(login);
         Map<Class<?>, Integer> outcomes = new HashMap<>();
         try (ExecutorService people = Executors.newFixedThreadPool(TRIES)) {
-            for (Future<Accounts.SignIn> done : people.invokeAll(Collections.nCopies(TRIES, guess))) {
+            for (Future<AccountService.SignIn> done : people.invokeAll(Collections.nCopies(TRIES, guess))) {
                 outcomes.merge(done.get().getClass(), 1, Integer::sum);
             }
         }
-        int wrong = outcomes.getOrDefault(Accounts.WrongNameOrPassword.class, 0);
+        int wrong = outcomes.getOrDefault(AccountService.WrongNameOrPassword.class, 0);
         assertThat(wrong).isEqualTo(FREE_TRIES);
-        assertThat(outcomes).containsEntry(Accounts.WaitFirst.class, TRIES - wrong);
+        assertThat(outcomes).containsEntry(AccountService.WaitFirst.class, TRIES - wrong);
         assertThat(failedAttempts(login)).isEqualTo(wrong);
-        assertThat(accounts.signIn(login, "a password of a test")).isInstanceOf(Accounts.WaitFirst.class);
+        assertThat(accountService.signIn(login, "a password of a test")).isInstanceOf(AccountService.WaitFirst.class);
     }
 
     @Test
     void theRightPasswordForgivesTheWrongOnesBeforeIt() {
         String login = someone();
         for (int i = 1; i < FREE_TRIES; i++) {
-            assertThat(accounts.signIn(login, "a password of nobody")).isInstanceOf(Accounts.WrongNameOrPassword.class);
+            assertThat(accountService.signIn(login, "a password of nobody"))
+                    .isInstanceOf(AccountService.WrongNameOrPassword.class);
             assertThat(failedAttempts(login)).isEqualTo(i);
         }
-        assertThat(accounts.signIn(login, "a password of a test")).isInstanceOf(Accounts.Welcome.class);
+        assertThat(accountService.signIn(login, "a password of a test")).isInstanceOf(AccountService.Welcome.class);
         assertThat(failedAttempts(login)).isZero();
     }
 
@@ -61,27 +62,27 @@ class SigningInTogetherTest {
     void everyHashWaitsForASlot() throws Exception {
         String login = someone();
         String password = "a password of a test";
-        assertThat(FullSlots.holdUp(Passwords.SLOTS, () -> accounts.signIn(login, password)))
-                .isInstanceOf(Accounts.Welcome.class);
-        assertThat(FullSlots.holdUp(Passwords.SLOTS, () -> accounts.signIn("nobody@nowhere", password)))
-                .isInstanceOf(Accounts.WrongNameOrPassword.class);
-        assertThat(FullSlots.holdUp(Passwords.SLOTS, () -> Passwords.hash(password, new Random(2))))
+        assertThat(FullSlots.holdUp(PasswordHasher.SLOTS, () -> accountService.signIn(login, password)))
+                .isInstanceOf(AccountService.Welcome.class);
+        assertThat(FullSlots.holdUp(PasswordHasher.SLOTS, () -> accountService.signIn("nobody@nowhere", password)))
+                .isInstanceOf(AccountService.WrongNameOrPassword.class);
+        assertThat(FullSlots.holdUp(PasswordHasher.SLOTS, () -> PasswordHasher.hash(password, new Random(2))))
                 .startsWith("$argon2id$");
-        assertThat(Passwords.SLOTS.count()).isLessThanOrEqualTo(4);
+        assertThat(PasswordHasher.SLOTS.count()).isLessThanOrEqualTo(4);
     }
 
     /** On a slow machine a try is told that the server is busy; it does not count, and comes again. */
-    private Accounts.SignIn guess(String login) {
+    private AccountService.SignIn guess(String login) {
         try {
-            return accounts.signIn(login, "a password of nobody");
-        } catch (Busy busy) {
+            return accountService.signIn(login, "a password of nobody");
+        } catch (NoFreeSlotException busy) {
             return guess(login);
         }
     }
 
     private String someone() {
         SignedIn who = TestOrganisation.partner(application, "Busy").person(Role.CLERK);
-        return accounts.login(who.accountId());
+        return accountService.login(who.accountId());
     }
 
     private long failedAttempts(String login) {
@@ -89,7 +90,7 @@ class SigningInTogetherTest {
                 .the(Databases.class)
                 .control(session -> Sql.of(
                                 "SELECT SUM(tries) FROM wrong_try WHERE name_hash = ?",
-                                Secrets.sha256(Accounts.triesName(login)))
+                                SecretTokens.sha256(AccountService.triesName(login)))
                         .number(session));
     }
 }

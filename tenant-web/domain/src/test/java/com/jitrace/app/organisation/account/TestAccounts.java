@@ -1,17 +1,18 @@
 package com.jitrace.app.organisation.account;
 
-import com.jitrace.app.organisation.credential.Passwords;
+import com.jitrace.app.organisation.credential.PasswordHasher;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.security.SecureRandom;
 import java.util.Set;
 
 /** Accounts of tests share one hash of their password, because a hash takes longer than most tests. */
 public final class TestAccounts {
-    private static final String HASH = Passwords.hash("a password of a test", new SecureRandom());
+    private static final String HASH = PasswordHasher.hash("a password of a test", new SecureRandom());
 
     private TestAccounts() {}
 
-    public static void open(Accounts accounts, OrganisationId organisation, String login, String name, Role role) {
-        accounts.openWithHash(organisation, login, name, HASH, Set.of(role));
+    public static void open(
+            AccountService accountService, OrganisationId organisation, String login, String name, Role role) {
+        accountService.openWithHash(organisation, login, name, HASH, Set.of(role));
     }
 }

@@ -32,7 +32,7 @@ class TurnQueueTest {
         int lead = 0;
         Set<OrganisationId> served = new HashSet<>();
         for (int i = 0; i < 400; i++) {
-            Turn turn = queue.poll().orElseThrow();
+            WorkTurn turn = queue.poll().orElseThrow();
             boolean slow = PARTNERS.contains(turn.organisation());
             clock.move(Duration.ofSeconds(slow ? 10 : 1));
             queue.end(turn, NextTurn.AT_ONCE);
@@ -59,7 +59,7 @@ class TurnQueueTest {
         threads.wake(BRAND);
         threads.wake(OTHER);
         assertThat(Stream.generate(threads::poll).limit(kind.threads()).flatMap(Optional::stream))
-                .map(Turn::organisation)
+                .map(WorkTurn::organisation)
                 .contains(BRAND, OTHER);
     }
 
@@ -72,7 +72,7 @@ class TurnQueueTest {
             one.wake(BRAND);
             assertThat(one.poll()).isEmpty();
         }
-        clock.move(Turn.BUDGET);
+        clock.move(WorkTurn.BUDGET);
         assertThat(queue.poll()).isEmpty();
         assertThat(events.poll()).isPresent();
     }
@@ -81,7 +81,7 @@ class TurnQueueTest {
     void failingWorkIsParkedLongerEachTimeEvenIfItWakesItself() {
         queue.wake(BRAND);
         for (int seconds : List.of(15, 30, 60, 60)) {
-            Turn turn = queue.poll().orElseThrow();
+            WorkTurn turn = queue.poll().orElseThrow();
             queue.wake(BRAND);
             queue.endInFailure(turn);
             clock.move(Duration.ofSeconds(seconds - 1));
@@ -93,7 +93,7 @@ class TurnQueueTest {
     @Test
     void aWakeDuringATurnIsNotLost() {
         queue.wake(BRAND);
-        Turn turn = queue.poll().orElseThrow();
+        WorkTurn turn = queue.poll().orElseThrow();
         queue.wake(BRAND);
         clock.move(Duration.ofMillis(70));
         queue.end(turn, NextTurn.after(Duration.ofHours(1)));
@@ -112,7 +112,7 @@ class TurnQueueTest {
     private List<OrganisationId> turnsOfASecond(int count) {
         List<OrganisationId> order = new ArrayList<>();
         while (order.size() < count) {
-            Turn turn = queue.poll().orElseThrow();
+            WorkTurn turn = queue.poll().orElseThrow();
             clock.move(Duration.ofSeconds(1));
             queue.end(turn, NextTurn.AT_ONCE);
             order.add(turn.organisation());

@@ -78,7 +78,7 @@ class JobRunTest {
         cancelled = true;
         run.progress(1, 10_000);
         clock.millis += JobRun.PROGRESS_MILLIS_MIN;
-        assertThatExceptionOfType(Stopped.class).isThrownBy(() -> run.progress(2, 10_000));
+        assertThatExceptionOfType(JobStoppedException.class).isThrownBy(() -> run.progress(2, 10_000));
     }
 
     @Test
@@ -86,7 +86,7 @@ class JobRunTest {
         JobRun run = run();
         Thread.currentThread().interrupt();
         try {
-            assertThatExceptionOfType(Stopped.class).isThrownBy(() -> run.progress(1, 10_000));
+            assertThatExceptionOfType(JobStoppedException.class).isThrownBy(() -> run.progress(1, 10_000));
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }

@@ -6,9 +6,9 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Ids;
+import com.jitrace.app.organisation.tenancy.IdGenerator;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.ManualClock;
 import com.jitrace.app.testing.TestApplication;
@@ -33,7 +33,7 @@ class JobsOfTwoNodesTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
     private static final OrganisationId ORGANISATION =
-            APPLICATION.the(Organisations.class).prepare();
+            APPLICATION.the(OrganisationDirectory.class).prepare();
     private static final SignedIn SOMEBODY =
             new SignedIn("b".repeat(32), ORGANISATION.value(), "Somebody", "Some brand", Set.of(Role.BRAND_USER));
     private static final JobResult.Finished DONE = new JobResult.Finished(Optional.empty(), "");
@@ -42,8 +42,8 @@ class JobsOfTwoNodesTest {
     private static final Duration A_SECOND = Duration.ofSeconds(1);
 
     private final ManualClock clock = new ManualClock();
-    private final JobLedger one = node("1");
-    private final JobLedger two = node("2");
+    private final JobStateRecorder one = node("1");
+    private final JobStateRecorder two = node("2");
 
     @BeforeEach
     void nothingWaits() {
@@ -83,7 +83,7 @@ class JobsOfTwoNodesTest {
                 + byOne + " by the one and " + (JOBS - byOne.get()) + " by the other");
     }
 
-    private static void work(JobLedger node, Map<String, AtomicInteger> runs, AtomicInteger own) {
+    private static void work(JobStateRecorder node, Map<String, AtomicInteger> runs, AtomicInteger own) {
         while (node.resume(ORGANISATION, false)) {
             node.take(ORGANISATION).ifPresent(job -> {
                 runs.computeIfAbsent(job.id(), id -> new AtomicInteger()).incrementAndGet();
@@ -134,13 +134,13 @@ class JobsOfTwoNodesTest {
         assertThat(node("1").resume(ORGANISATION, true)).isTrue();
     }
 
-    private JobLedger node(String digit) {
-        return new JobLedger(
+    private JobStateRecorder node(String digit) {
+        return new JobStateRecorder(
                 DATABASES,
                 clock,
                 new WebNode(digit.repeat(32)),
-                APPLICATION.the(JobEndings.class),
-                APPLICATION.the(Ids.class),
+                APPLICATION.the(JobFinisher.class),
+                APPLICATION.the(IdGenerator.class),
                 APPLICATION.the(JobRepository.class));
     }
 

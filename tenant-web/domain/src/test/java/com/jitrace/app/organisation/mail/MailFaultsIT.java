@@ -2,7 +2,7 @@ package com.jitrace.app.organisation.mail;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.key.Sealing;
+import com.jitrace.app.organisation.key.SecretSealer;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestReceiver;
@@ -29,7 +29,7 @@ class MailFaultsIT {
     @BeforeEach
     void sendWhatOthersLeft() {
         APPLICATION.clock().move(Duration.ofDays(1));
-        APPLICATION.the(SendingMail.class).round();
+        APPLICATION.the(MailWorker.class).round();
     }
 
     @AfterEach
@@ -48,27 +48,28 @@ class MailFaultsIT {
         "DATA, 550 5.4.5 Daily user sending limit exceeded, 1"
     })
     void aLetterIsGivenUpOnlyForItsOwnFault(String step, String answer, int delivered) {
-        SendingMail sending = through(new SmtpTransport(server.url(), "", ""));
+        MailWorker mailWorker = through(new SmtpTransport(server.url(), "", ""));
         server.refuse(step, answer);
         add(1);
-        sending.round();
+        mailWorker.round();
         server.refuse("");
         APPLICATION.clock().move(Duration.ofMinutes(2));
-        sending.round();
+        mailWorker.round();
         assertThat(server.to(ADDRESS)).hasSize(delivered);
     }
 
     @Test
     void aRefusedLoginPausesAllLettersAndAWeekOfItLosesNone() {
-        SendingMail sending = through(new SmtpTransport(server.url(), "trace", "outdated"));
+        MailWorker mailWorker = through(new SmtpTransport(server.url(), "trace", "outdated"));
         add(10);
         for (int round = 0; round < 10; round++) {
-            sending.round();
+            mailWorker.round();
         }
         assertThat(server.logins()).hasSize(1);
         APPLICATION.clock().move(Duration.ofDays(7));
-        sending.round();
-        assertThat(sending.backlog()).isEqualTo(new SendingMail.Backlog(10, Duration.ofDays(7), "535 wrong password"));
+        mailWorker.round();
+        assertThat(mailWorker.backlog())
+                .isEqualTo(new MailWorker.Backlog(10, Duration.ofDays(7), "535 wrong password"));
 
         APPLICATION.clock().move(Duration.ofMinutes(30));
         through(new SmtpTransport(server.url(), "trace", SmtpServer.PASSWORD)).round();
@@ -81,10 +82,10 @@ class MailFaultsIT {
         "'', lasting, grant_type=refresh_token&refresh_token=lasting"
     })
     void aTokenServesUntilShortlyBeforeItsEndOrUntilItIsRefused(String scope, String refreshToken, String grant) {
-        SendingMail sending = withTokens(scope, refreshToken);
+        MailWorker mailWorker = withTokens(scope, refreshToken);
         giveToken("first");
         add(2);
-        sending.round();
+        mailWorker.round();
         assertThat(provider.take())
                 .singleElement()
                 .satisfies(call -> assertThat(call.body().split("&"))
@@ -94,11 +95,11 @@ class MailFaultsIT {
         giveToken("second");
         server.refuse("AUTH", "535 5.7.3 Authentication unsuccessful");
         add(1);
-        sending.round();
-        APPLICATION.clock().move(SendingMail.PAUSE_AFTER_REFUSED_LOGIN);
+        mailWorker.round();
+        APPLICATION.clock().move(MailWorker.PAUSE_AFTER_REFUSED_LOGIN);
         giveToken("third");
         server.refuse("");
-        sending.round();
+        mailWorker.round();
 
         assertThat(server.logins())
                 .isEqualTo(Stream.of("first", "first", "second", "third")
@@ -116,15 +117,15 @@ class MailFaultsIT {
                 "200|<html>|gives no token"
             })
     void theProvidersReasonIsShownAndTheLetterWaits(int status, String body, String shown) {
-        SendingMail sending = withTokens("", "");
+        MailWorker mailWorker = withTokens("", "");
         answer(status, body);
         add(1);
-        sending.round();
-        assertThat(sending.backlog().fault()).contains("JITRACE_MAIL_TOKEN_URL", shown);
+        mailWorker.round();
+        assertThat(mailWorker.backlog().fault()).contains("JITRACE_MAIL_TOKEN_URL", shown);
 
-        APPLICATION.clock().move(SendingMail.PAUSE_AFTER_REFUSED_LOGIN);
+        APPLICATION.clock().move(MailWorker.PAUSE_AFTER_REFUSED_LOGIN);
         giveToken("good");
-        sending.round();
+        mailWorker.round();
         assertThat(server.to(ADDRESS)).hasSize(1);
     }
 
@@ -140,7 +141,7 @@ class MailFaultsIT {
         });
     }
 
-    private SendingMail withTokens(String scope, String refreshToken) {
+    private MailWorker withTokens(String scope, String refreshToken) {
         MailTokens.Client client = new MailTokens.Client(
                 URI.create("http://127.0.0.1:" + URI.create(provider.url()).getPort() + "/token"),
                 "app",
@@ -151,18 +152,19 @@ class MailFaultsIT {
                 new SmtpTransport(server.url(), "trace", "", Optional.of(new MailTokens(client, APPLICATION.clock()))));
     }
 
-    private static SendingMail through(MailTransport transport) {
-        return new SendingMail(
+    private static MailWorker through(MailTransport transport) {
+        return new MailWorker(
                 APPLICATION.the(Databases.class),
                 APPLICATION.the(MailQueue.class),
                 new MailSettings("https://id.test.example", "trace@test.example", Optional.of(transport)),
-                APPLICATION.the(Sealing.class),
+                APPLICATION.the(SecretSealer.class),
                 APPLICATION.clock(),
                 APPLICATION.the(QueuedMailRepository.class));
     }
 
     private static void add(int letters) {
-        Letter letter = Letter.of(new Recipient(ADDRESS, Language.ENGLISH), "password", "/console/", "someone");
+        MailContent letter =
+                MailContent.of(new MailRecipient(ADDRESS, Language.ENGLISH), "password", "/console/", "someone");
         APPLICATION.the(Databases.class).inControlTransaction(() -> {
             for (int i = 0; i < letters; i++) {
                 APPLICATION.the(MailQueue.class).add("f".repeat(32), letter);

@@ -4,26 +4,26 @@ import static com.jitrace.app.testing.TestPeople.PASSWORD;
 import static com.jitrace.app.testing.TestPeople.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.channel.inspection.InspectingSellers;
+import com.jitrace.app.channel.inspection.SellerInspectionService;
 import com.jitrace.app.channel.inspection.SellerVisit;
-import com.jitrace.app.goods.code.ExportingCodes;
-import com.jitrace.app.governance.Admission;
-import com.jitrace.app.governance.Applying;
+import com.jitrace.app.goods.code.CodeExportService;
+import com.jitrace.app.governance.AdmissionService;
+import com.jitrace.app.governance.ApplicantStatusService;
+import com.jitrace.app.governance.ApplicationDecisionService;
+import com.jitrace.app.governance.BrandApplicationService;
 import com.jitrace.app.governance.BrandRequest;
-import com.jitrace.app.governance.FollowingApplication;
-import com.jitrace.app.governance.JudgingApplications;
-import com.jitrace.app.organisation.account.ChoosingMail;
-import com.jitrace.app.organisation.account.HelpingWithPasswords;
+import com.jitrace.app.organisation.account.MailPreferenceService;
 import com.jitrace.app.organisation.account.Mailbox;
-import com.jitrace.app.organisation.account.PasswordLinks;
+import com.jitrace.app.organisation.account.PasswordLinkService;
+import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.organisation.key.Sealing;
-import com.jitrace.app.organisation.notification.MailingNotifications;
+import com.jitrace.app.organisation.key.SecretSealer;
 import com.jitrace.app.organisation.notification.NewNotification;
-import com.jitrace.app.organisation.notification.Notifying;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationMailTask;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -58,9 +58,9 @@ class MailIT {
     private static final SignedIn ADMIN = BRAND.person(Role.BRAND_ADMIN);
 
     private final SmtpServer server = APPLICATION.the(SmtpServer.class);
-    private final SendingMail sending = APPLICATION.the(SendingMail.class);
-    private final ChoosingMail choosing = APPLICATION.the(ChoosingMail.class);
-    private final PasswordLinks passwords = APPLICATION.the(PasswordLinks.class);
+    private final MailWorker mailWorker = APPLICATION.the(MailWorker.class);
+    private final MailPreferenceService mailPreferenceService = APPLICATION.the(MailPreferenceService.class);
+    private final PasswordLinkService passwordLinkService = APPLICATION.the(PasswordLinkService.class);
 
     private record Mail(String subject, String plain, String html) {
         String secret() {
@@ -73,53 +73,54 @@ class MailIT {
         mailInvitation("wei@post.example", Language.CHINESE);
         assertThat(last("wei@post.example").subject()).isEqualTo("JiTrace: 您的邀请");
         join(last("wei@post.example").secret());
-        passwords.sendTo("none@post.example");
+        passwordLinkService.sendTo("none@post.example");
         for (int i = 0; i < 8; i++) {
-            passwords.sendTo("wei@post.example");
+            passwordLinkService.sendTo("wei@post.example");
         }
         assertThat(inbox("wei@post.example")).hasSize(1 + MailQueue.HOURLY_LETTERS_MAX);
         assertThat(last("wei@post.example").plain()).contains("设置新密码");
-        assertThat(passwords.choose(last("wei@post.example").secret(), "a lamp beside seven rivers"))
-                .isInstanceOf(PasswordLinks.Chosen.class);
+        assertThat(passwordLinkService.choose(last("wei@post.example").secret(), "a lamp beside seven rivers"))
+                .isInstanceOf(PasswordLinkService.Chosen.class);
         assertThat(inbox("wei@post.example"))
-                .allMatch(mail -> passwords.login(mail.secret()).isEmpty());
+                .allMatch(mail -> passwordLinkService.login(mail.secret()).isEmpty());
     }
 
     @Test
     void anAddressCountsWhenItsOwnerConfirmsItAndEndsWithAHelpersLink() {
         SignedIn ida = reader("ida@post.example");
-        Recipient next = new Recipient("new@post.example", Language.ENGLISH);
-        assertThat(APPLICATION.as(ida, () -> choosing.ask(next, "a guess"))).contains("password.old-wrong");
-        APPLICATION.as(ida, () -> choosing.ask(next, PASSWORD));
-        passwords.sendTo("ida@post.example");
+        MailRecipient next = new MailRecipient("new@post.example", Language.ENGLISH);
+        assertThat(APPLICATION.as(ida, () -> mailPreferenceService.ask(next, "a guess")))
+                .contains("password.old-wrong");
+        APPLICATION.as(ida, () -> mailPreferenceService.ask(next, PASSWORD));
+        passwordLinkService.sendTo("ida@post.example");
         String reset = last("ida@post.example").secret();
         String token = last(next.address()).secret();
         assertThat(List.of(
-                        APPLICATION.as(ADMIN, () -> choosing.confirm(token)),
-                        APPLICATION.as(ida, () -> choosing.confirm("x")),
-                        APPLICATION.as(ida, () -> choosing.confirm(token))))
+                        APPLICATION.as(ADMIN, () -> mailPreferenceService.confirm(token)),
+                        APPLICATION.as(ida, () -> mailPreferenceService.confirm("x")),
+                        APPLICATION.as(ida, () -> mailPreferenceService.confirm(token))))
                 .containsExactly(false, false, true);
         assertThat(last("ida@post.example").subject()).contains("address was changed");
-        assertThat(passwords.login(reset)).isEmpty();
-        HelpingWithPasswords.Link link = (HelpingWithPasswords.Link) APPLICATION.as(
-                ADMIN, () -> APPLICATION.the(HelpingWithPasswords.class).helpColleague(ida.accountId()));
-        passwords.choose(link.token(), PASSWORD);
+        assertThat(passwordLinkService.login(reset)).isEmpty();
+        PasswordResetService.Link link = (PasswordResetService.Link) APPLICATION.as(
+                ADMIN, () -> APPLICATION.the(PasswordResetService.class).helpColleague(ida.accountId()));
+        passwordLinkService.choose(link.token(), PASSWORD);
         assertThat(last(next.address()).subject()).contains("password was replaced");
-        assertThat(APPLICATION.as(ida, choosing::own).recipient()).isEmpty();
+        assertThat(APPLICATION.as(ida, mailPreferenceService::own).recipient()).isEmpty();
     }
 
     @Test
     void eachPersonGetsWhatWasChosenWhenItWasChosen() {
         SignedIn eva = reader("eva@post.example");
         String ref = BRAND.codes(BRAND.product("Mailed"), 10);
-        APPLICATION.as(ADMIN, () -> APPLICATION.the(ExportingCodes.class).askForAll(ref, "csv"));
+        APPLICATION.as(ADMIN, () -> APPLICATION.the(CodeExportService.class).askForAll(ref, "csv"));
         assertThat(last("eva@post.example").plain()).contains("Waits for your approval: Export of codes " + ref);
         tell(eva, "quality.told", "<img src=x>\r\nBcc: x@post.example");
         assertThat(last("eva@post.example").html()).contains("&lt;img src=x>  Bcc");
         tell(eva, "security.net", "192.0.2.1");
         assertThat(last("eva@post.example").subject()).contains("Security");
         APPLICATION.as(eva, () -> {
-            choosing.choose(Map.of(Mailbox.Topic.ALERTS, Mailbox.Pace.NEVER), Language.ENGLISH);
+            mailPreferenceService.choose(Map.of(Mailbox.Topic.ALERTS, Mailbox.Pace.NEVER), Language.ENGLISH);
             return true;
         });
         tell(eva, "quality.told", "unwanted");
@@ -144,7 +145,7 @@ class MailIT {
         APPLICATION.as(
                 ADMIN,
                 () -> APPLICATION
-                        .the(InspectingSellers.class)
+                        .the(SellerInspectionService.class)
                         .record(new SellerVisit(true, "A web shop", "", "", List.of(), "")));
         assertThat(inbox("kim@post.example")).noneMatch(mail -> mail.plain().contains("Test purchase"));
 
@@ -163,7 +164,7 @@ class MailIT {
             })
     void aWrongSettingAtTheServerLosesNoLetter(String answer) {
         String address = "kept" + answer.substring(0, 3) + "@post.example";
-        sending.round();
+        mailWorker.round();
         mailInvitation(address, Language.ENGLISH);
         server.refuse(answer);
         try {
@@ -184,48 +185,48 @@ class MailIT {
         try {
             people.forEach(address -> mailInvitation(address, Language.ENGLISH));
             for (int hour = 0; hour < 24; hour++) {
-                sending.round();
+                mailWorker.round();
                 APPLICATION.clock().move(Duration.ofHours(1));
             }
         } finally {
             server.down(false);
         }
-        assertThat(APPLICATION.as(ADMIN, choosing::undelivered))
+        assertThat(APPLICATION.as(ADMIN, mailPreferenceService::undelivered))
                 .extracting(QueuedMail::address)
                 .containsAll(people);
         try (ExecutorService nodes = Executors.newFixedThreadPool(2)) {
-            nodes.execute(sending::round);
-            nodes.execute(sending::round);
+            nodes.execute(mailWorker::round);
+            nodes.execute(mailWorker::round);
         }
         APPLICATION.clock().move(Duration.ofHours(1));
         people.forEach(address -> assertThat(inbox(address)).hasSize(1));
-        assertThat(APPLICATION.as(ADMIN, choosing::undelivered)).allMatch(QueuedMail::isBounced);
+        assertThat(APPLICATION.as(ADMIN, mailPreferenceService::undelivered)).allMatch(QueuedMail::isBounced);
     }
 
     @Test
     void aBounceIsShownToTheOwnAdministratorsOnly() {
         mailInvitation("unknown@post.example", Language.ENGLISH);
-        sending.round();
-        assertThat(APPLICATION.as(ADMIN, choosing::undelivered))
+        mailWorker.round();
+        assertThat(APPLICATION.as(ADMIN, mailPreferenceService::undelivered))
                 .anyMatch(mail -> mail.isBounced() && mail.fault().equals("550 no such mailbox"));
-        assertThat(BRAND.as(Role.CLERK, choosing::undelivered)).isEmpty();
-        assertThat(TestOrganisation.operator(APPLICATION).as(Role.OPERATOR, choosing::undelivered))
+        assertThat(BRAND.as(Role.CLERK, mailPreferenceService::undelivered)).isEmpty();
+        assertThat(TestOrganisation.operator(APPLICATION).as(Role.OPERATOR, mailPreferenceService::undelivered))
                 .isEmpty();
     }
 
     @Test
     void anApplicantGetsThePageAndTheDecision() {
-        JudgingApplications judging = APPLICATION.the(JudgingApplications.class);
+        ApplicationDecisionService applicationDecisionService = APPLICATION.the(ApplicationDecisionService.class);
         TestOrganisation operators = TestOrganisation.operator(APPLICATION);
         String first = apply();
-        operators.as(Role.OPERATOR, () -> judging.decline(first));
+        operators.as(Role.OPERATOR, () -> applicationDecisionService.decline(first));
         assertThat(last("jana@post.example").subject()).contains("declined");
         String second = apply();
         operators.as(
                 Role.OPERATOR,
-                () -> judging.propose(
+                () -> applicationDecisionService.propose(
                         second,
-                        new Admission.Grant(
+                        new AdmissionService.Grant(
                                 10,
                                 APPLICATION.clock().millis()
                                         + Duration.ofDays(9).toMillis()),
@@ -233,20 +234,20 @@ class MailIT {
         APPLICATION.settle();
         assertThat(last("jana@post.example").subject()).contains("admitted");
         assertThat(APPLICATION
-                        .the(FollowingApplication.class)
+                        .the(ApplicantStatusService.class)
                         .open(last("jana@post.example").secret(), ""))
-                .isInstanceOf(FollowingApplication.Invited.class);
+                .isInstanceOf(ApplicantStatusService.Invited.class);
     }
 
     private String apply() {
         APPLICATION
-                .the(Applying.class)
+                .the(BrandApplicationService.class)
                 .apply(
                         new BrandRequest(
                                 "Ostwind GmbH", "", "Ostwind", "ostwind.example", "4099002", "Jana", "jana@post", 10),
-                        Recipient.read("jana@post.example", Language.ENGLISH));
+                        MailRecipient.read("jana@post.example", Language.ENGLISH));
         return APPLICATION
-                .the(FollowingApplication.class)
+                .the(ApplicantStatusService.class)
                 .prove(last("jana@post.example").secret())
                 .orElseThrow()
                 .application()
@@ -262,7 +263,7 @@ class MailIT {
                         "a@b.example, c@b.example",
                         "a@b.example\r\nBcc: c@b.example",
                         "a..b@b.example"))
-                .allMatch(typed -> Recipient.read(typed, Language.ENGLISH).isEmpty());
+                .allMatch(typed -> MailRecipient.read(typed, Language.ENGLISH).isEmpty());
         assertThat(SmtpTransport.properties(URI.create("smtp://mail.example")))
                 .containsEntry("mail.smtp.starttls.required", "true");
         assertThat(SmtpTransport.properties(URI.create("smtps://mail.example")))
@@ -271,14 +272,14 @@ class MailIT {
 
     @Test
     void aDemoWritesFiles(@TempDir Path folder) throws IOException {
-        sending.round();
+        mailWorker.round();
         mailInvitation("demo@post.example", Language.ENGLISH);
-        new SendingMail(
+        new MailWorker(
                         APPLICATION.the(Databases.class),
                         APPLICATION.the(MailQueue.class),
                         new MailSettings(
                                 "https://id.test.example", "a@demo.invalid", Optional.of(MailTransport.into(folder))),
-                        APPLICATION.the(Sealing.class),
+                        APPLICATION.the(SecretSealer.class),
                         APPLICATION.clock(),
                         APPLICATION.the(QueuedMailRepository.class))
                 .round();
@@ -292,9 +293,13 @@ class MailIT {
         assertThat(APPLICATION.as(
                         ADMIN,
                         () -> APPLICATION
-                                .the(Team.class)
-                                .invite(address, address, Set.of(Role.BRAND_ADMIN), Recipient.read(address, language))))
-                .isEqualTo(new Team.Done());
+                                .the(TeamService.class)
+                                .invite(
+                                        address,
+                                        address,
+                                        Set.of(Role.BRAND_ADMIN),
+                                        MailRecipient.read(address, language))))
+                .isEqualTo(new TeamService.Done());
     }
 
     private SignedIn reader(String address) {
@@ -305,7 +310,7 @@ class MailIT {
     private static void tell(SignedIn who, String kind, String argument) {
         StoredEvent source = new StoredEvent(1, "test", UUID.randomUUID().toString(), 0, "{}");
         APPLICATION
-                .the(Notifying.class)
+                .the(NotificationCreator.class)
                 .accounts(
                         BRAND.id(),
                         List.of(who.accountId()),
@@ -319,8 +324,8 @@ class MailIT {
 
     private List<Mail> inbox(String address) {
         APPLICATION.deliverEvents();
-        APPLICATION.the(MailingNotifications.class).run(BRAND.id());
-        sending.round();
+        APPLICATION.the(NotificationMailTask.class).run(BRAND.id());
+        mailWorker.round();
         return server.to(address).stream().map(MailIT::read).toList();
     }
 

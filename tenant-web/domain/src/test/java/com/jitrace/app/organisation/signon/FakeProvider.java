@@ -52,11 +52,12 @@ public final class FakeProvider {
     }
 
     /** Goes through a whole sign-in of a member of this group. */
-    public SignedIn signIn(SigningOn signOn, OrganisationId organisation, String group) throws ProviderFault {
-        String query = signOn.begin(organisation, "attempt").getQuery();
+    public SignedIn signIn(SignOnService signOnService, OrganisationId organisation, String group)
+            throws IdentityProviderException {
+        String query = signOnService.begin(organisation, "attempt").getQuery();
         vouchesFor("member", group);
         claims.put("nonce", query.replaceAll(".*nonce=|&.*", ""));
-        return signOn.finish(organisation, "attempt", query.replaceAll(".*state=|&.*", ""), "code");
+        return signOnService.finish(organisation, "attempt", query.replaceAll(".*state=|&.*", ""), "code");
     }
 
     /** Serves another provider below this path of the one allowed origin. */

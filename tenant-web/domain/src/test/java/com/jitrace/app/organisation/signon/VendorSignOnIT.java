@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestPeople;
@@ -24,10 +24,10 @@ class VendorSignOnIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Vendors");
     private static final String GROUP_ID = "0760b6cf-170e-4a14-91b3-4b78e0739963";
-    private final SigningOn signOn = APPLICATION.the(SigningOn.class);
+    private final SignOnService signOnService = APPLICATION.the(SignOnService.class);
 
     @Test
-    void oktaHasItsGroupsInUserInfo() throws ProviderFault {
+    void oktaHasItsGroupsInUserInfo() throws IdentityProviderException {
         VendorMock okta = connected(BRAND, ProviderKind.OKTA, "", "Gate, north");
         assertRefused(okta, "NO_GROUPS");
         okta.person.put("groups", List.of("Everyone", "Gate, north"));
@@ -48,7 +48,7 @@ class VendorSignOnIT {
     }
 
     @Test
-    void entraSendsIdsOfUpTo200GroupsOrAppRoles() throws ProviderFault {
+    void entraSendsIdsOfUpTo200GroupsOrAppRoles() throws IdentityProviderException {
         VendorMock entra = connected(BRAND, ProviderKind.ENTRA, "", GROUP_ID);
         assertRefused(entra, "NO_GROUPS");
         entra.person.put("groups", List.of(GROUP_ID));
@@ -62,7 +62,7 @@ class VendorSignOnIT {
     }
 
     @Test
-    void googleAdmitsByWorkspaceDomainOrAddress() throws ProviderFault {
+    void googleAdmitsByWorkspaceDomainOrAddress() throws IdentityProviderException {
         VendorMock google = connected(BRAND, ProviderKind.GOOGLE, "", "works.example, Gate@maker.example");
         google.person.putAll(Map.of("email", "gate@maker.example", "email_verified", true));
         assertRefused(google, "NO_ACCESS");
@@ -78,7 +78,7 @@ class VendorSignOnIT {
     }
 
     @Test
-    void anExpiredSecretIsToldWithTheProvidersReason() throws ProviderFault {
+    void anExpiredSecretIsToldWithTheProvidersReason() throws IdentityProviderException {
         VendorMock entra = withAClerk(BRAND);
         SignedIn clerk = signIn(BRAND, entra);
         entra.secretExpired = true;
@@ -87,26 +87,27 @@ class VendorSignOnIT {
         assertThat(TestPeople.news(BRAND.person(Role.BRAND_ADMIN)))
                 .filteredOn(one -> one.startsWith("security.provider-client invalid_client AADSTS7000222"))
                 .hasSize(1);
-        APPLICATION.clock().move(SigningOn.VOUCHED_FOR);
-        assertThat(signOn.stillBelongs(clerk)).isFalse();
-        String state = entra.authorise(signOn.begin(BRAND.id(), "attempt"));
-        assertThat(signOn.refusal(BRAND.id(), "attempt", state, "access_denied\nnot assigned"))
+        APPLICATION.clock().move(SignOnService.VOUCHED_FOR);
+        assertThat(signOnService.stillBelongs(clerk)).isFalse();
+        String state = entra.authorise(signOnService.begin(BRAND.id(), "attempt"));
+        assertThat(signOnService.refusal(BRAND.id(), "attempt", state, "access_denied\nnot assigned"))
                 .hasMessage("REFUSED: access_denied not assigned");
     }
 
     @Test
-    void peopleAtWorkAreSignedOutWithTheProvidersAuthor() throws ProviderFault {
+    void peopleAtWorkAreSignedOutWithTheProvidersAuthor() throws IdentityProviderException {
         VendorMock entra = withAClerk(BRAND);
         SignedIn author = BRAND.anotherPerson(Role.BRAND_ADMIN);
         connect(author, entra, "", GROUP_ID);
         SignedIn clerk = signIn(BRAND, entra);
-        BRAND.as(Role.BRAND_ADMIN, () -> APPLICATION.the(Team.class).disable(author.accountId()));
-        assertThat(signOn.stillBelongs(clerk)).isFalse();
+        BRAND.as(Role.BRAND_ADMIN, () -> APPLICATION.the(TeamService.class).disable(author.accountId()));
+        assertThat(signOnService.stillBelongs(clerk)).isFalse();
         assertRefused(entra, "UNCONFIRMED");
     }
 
     @Test
-    void slowSignInsHoldUpNeitherAnotherOrganisationNorPeopleAtWork() throws ProviderFault, InterruptedException {
+    void slowSignInsHoldUpNeitherAnotherOrganisationNorPeopleAtWork()
+            throws IdentityProviderException, InterruptedException {
         TestOrganisation other = TestOrganisation.brand(APPLICATION, "Prompt");
         VendorMock prompt = withAClerk(other);
         VendorMock slow = withAClerk(BRAND);
@@ -127,8 +128,8 @@ class VendorSignOnIT {
                 assertRefused(slow, "SILENT: too many calls");
                 assertThat(slow.calls).containsOnlyOnce("openid-configuration", "keys");
                 assertThat(signIn(other, prompt).organisation()).isEqualTo(other.id());
-                APPLICATION.clock().move(SigningOn.VOUCHED_FOR);
-                assertThat(signOn.stillBelongs(atWork)).isTrue();
+                APPLICATION.clock().move(SignOnService.VOUCHED_FOR);
+                assertThat(signOnService.stillBelongs(atWork)).isTrue();
             } finally {
                 released.complete(true);
             }
@@ -157,12 +158,14 @@ class VendorSignOnIT {
                 claim,
                 Map.of(Role.CLERK, clerks));
         assertThat(APPLICATION.as(
-                        admin, () -> APPLICATION.the(SettingUpSignOn.class).connect(provider)))
+                        admin,
+                        () -> APPLICATION.the(SignOnSettingsService.class).connect(provider)))
                 .isEmpty();
     }
 
-    private SignedIn signIn(TestOrganisation brand, VendorMock mock) throws ProviderFault {
-        return signOn.finish(brand.id(), "attempt", mock.authorise(signOn.begin(brand.id(), "attempt")), "code");
+    private SignedIn signIn(TestOrganisation brand, VendorMock mock) throws IdentityProviderException {
+        return signOnService.finish(
+                brand.id(), "attempt", mock.authorise(signOnService.begin(brand.id(), "attempt")), "code");
     }
 
     private void assertRefused(VendorMock mock, String reason) {
@@ -170,7 +173,7 @@ class VendorSignOnIT {
     }
 
     private boolean belongsLater(SignedIn who) {
-        APPLICATION.clock().move(SigningOn.ASKED_EACH);
-        return signOn.stillBelongs(who);
+        APPLICATION.clock().move(SignOnService.ASKED_EACH);
+        return signOnService.stillBelongs(who);
     }
 }

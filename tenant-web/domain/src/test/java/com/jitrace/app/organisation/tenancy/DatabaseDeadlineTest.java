@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("mysql")
 class DatabaseDeadlineTest {
-    private static final String CONTROL = Placement.CONTROL.tenant();
+    private static final String CONTROL = DatabasePlacement.CONTROL.tenant();
     private static final DatabaseDeadline.Limit SHORT = new DatabaseDeadline.Limit(Duration.ofMillis(500));
     private static final DatabaseDeadline.Limit LONG = new DatabaseDeadline.Limit(Duration.ofHours(1));
 

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 class DatabasesTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final OrganisationId ONE =
-            APPLICATION.the(Organisations.class).prepare();
+            APPLICATION.the(OrganisationDirectory.class).prepare();
     private static final OrganisationId OTHER =
-            APPLICATION.the(Organisations.class).prepare();
+            APPLICATION.the(OrganisationDirectory.class).prepare();
     private final Databases databases = APPLICATION.the(Databases.class);
     private final List<String> happened = new ArrayList<>();
 

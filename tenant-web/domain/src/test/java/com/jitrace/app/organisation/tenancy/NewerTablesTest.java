@@ -20,20 +20,20 @@ class NewerTablesTest {
 
     @Test
     void tablesOfANewerVersionAreUsedUntilSomethingIsRemoved() {
-        Provisioning provisioning = application.the(Provisioning.class);
+        DatabaseProvisioner databaseProvisioner = application.the(DatabaseProvisioner.class);
         change("insert into flyway_schema_history (installed_rank, version, description, type, script, checksum,"
                 + " installed_by, execution_time, success) values (900, '900', 'of tomorrow', 'SQL',"
                 + " 'V900__of_tomorrow.sql', 1, 'test', 1, 1)");
         try {
-            provisioning.provisionControl();
+            databaseProvisioner.provisionControl();
             change("update organisation_schema set oldest_program = oldest_program + 800");
-            assertThatExceptionOfType(StartRefused.class)
-                    .isThrownBy(provisioning::provisionControl)
+            assertThatExceptionOfType(StartRefusedException.class)
+                    .isThrownBy(databaseProvisioner::provisionControl)
                     .withMessageContaining("upgraded by a newer version of JiTrace, which has removed");
         } finally {
             change("update organisation_schema set oldest_program = oldest_program % 800");
             change("delete from flyway_schema_history where installed_rank = 900");
         }
-        provisioning.provisionControl();
+        databaseProvisioner.provisionControl();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.jitrace.app.organisation.key.CheckingKeys;
+import com.jitrace.app.organisation.key.MasterKeyChecker;
 import com.jitrace.app.sync.projection.ProjectionRepository;
 import com.jitrace.app.sync.projection.Projector;
 import com.jitrace.app.testing.SecondServer;
@@ -58,7 +58,7 @@ class SeveralServersIT {
         brand.codes(brand.product("O'Neill \\ 茶"), 5);
         neighbour = TestOrganisation.partner(APPLICATION, "Neighbour", brand).id();
         second = APPLICATION.addSecondServer();
-        APPLICATION.the(Placements.class).registerServers();
+        APPLICATION.the(DatabasePlacements.class).registerServers();
     }
 
     /** Later test classes have one server. */
@@ -131,11 +131,12 @@ class SeveralServersIT {
         move(2);
         String ref = brand.codes(brand.product("After the move"), 3);
         String followed = databases.inTransaction(brand.id(), APPLICATION.the(ProjectionRepository.class)::digest);
-        OrganisationId newcomer = APPLICATION.the(Organisations.class).prepare();
+        OrganisationId newcomer = APPLICATION.the(OrganisationDirectory.class).prepare();
 
         assertThat(query(2, "SELECT ref FROM " + database() + ".rm_run")).contains(ref);
         assertThat(APPLICATION.the(Projector.class).rebuild(brand.id())).isEqualTo(followed);
-        assertThat(APPLICATION.the(Placements.class).read(newcomer).server()).isEqualTo(2);
+        assertThat(APPLICATION.the(DatabasePlacements.class).read(newcomer).server())
+                .isEqualTo(2);
         assertThatThrownBy(() -> databases.of(newcomer, Sql.of("SELECT name FROM " + database() + ".product")::texts))
                 .hasMessageContaining("denied");
         assertThat(APPLICATION.count(() -> count(brand.id())).statements())
@@ -166,11 +167,12 @@ class SeveralServersIT {
 
     @Test
     void aCopyThatDiffersIsDroppedAndAMigrationMakesNoTablesMeanwhile() {
-        Placement source = APPLICATION.the(Placements.class).read(brand.id());
+        DatabasePlacement source = APPLICATION.the(DatabasePlacements.class).read(brand.id());
         int target = otherServer();
 
         assertThatThrownBy(() -> move(target, "Comparing", () -> {
-                    assertThatThrownBy(() -> APPLICATION.the(Provisioning.class).upgrade(source))
+                    assertThatThrownBy(() ->
+                                    APPLICATION.the(DatabaseProvisioner.class).upgrade(source))
                             .hasMessageContaining("has no tables");
                     execute(target, "UPDATE " + database() + "in.product SET name = UPPER(name)");
                 }))
@@ -207,8 +209,8 @@ class SeveralServersIT {
         try {
             assertThatThrownBy(() -> write(brand.id())).isInstanceOf(JDBCConnectionException.class);
             write(neighbour);
-            APPLICATION.the(CheckingKeys.class).check();
-            write(APPLICATION.the(Organisations.class).prepare());
+            APPLICATION.the(MasterKeyChecker.class).check();
+            write(APPLICATION.the(OrganisationDirectory.class).prepare());
             PlacementCommands.list(second.settings(), said::add);
             assertThat(said).anyMatch(line -> line.matches("server 2, .*DOWN.*"));
         } finally {
@@ -222,8 +224,8 @@ class SeveralServersIT {
         move(2);
         second.leave();
         try {
-            assertThatThrownBy(APPLICATION.the(Placements.class)::registerServers)
-                    .isInstanceOf(StartRefused.class)
+            assertThatThrownBy(APPLICATION.the(DatabasePlacements.class)::registerServers)
+                    .isInstanceOf(StartRefusedException.class)
                     .hasMessageContaining("JITRACE_DB_2_URL");
         } finally {
             second.join();
@@ -235,7 +237,7 @@ class SeveralServersIT {
         try {
             assertThatThrownBy(() -> move(1)).hasMessageContaining("restart each web node");
         } finally {
-            APPLICATION.the(Placements.class).registerServers();
+            APPLICATION.the(DatabasePlacements.class).registerServers();
         }
         write(brand.id());
     }
@@ -362,7 +364,7 @@ class SeveralServersIT {
     }
 
     private static int server() {
-        return APPLICATION.the(Placements.class).read(brand.id()).server();
+        return APPLICATION.the(DatabasePlacements.class).read(brand.id()).server();
     }
 
     private static int otherServer() {

@@ -9,9 +9,10 @@ public final class TestReadModels {
 
     /** Drops the read model's tables, and lets its migrations create them again. */
     public static void empty(OrganisationId organisation) {
-        Provisioning provisioning = TestApplication.running().the(Provisioning.class);
-        Placement placement = TestApplication.running().the(Placements.class).read(organisation);
-        try (Connection connection = provisioning.connect(placement)) {
+        DatabaseProvisioner databaseProvisioner = TestApplication.running().the(DatabaseProvisioner.class);
+        DatabasePlacement placement =
+                TestApplication.running().the(DatabasePlacements.class).read(organisation);
+        try (Connection connection = databaseProvisioner.connect(placement)) {
             DatabaseScript.run(
                     connection,
                     "DROP TABLE "
@@ -19,6 +20,6 @@ public final class TestReadModels {
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
-        provisioning.migrate(placement, "readmodel", "rm_schema_history");
+        databaseProvisioner.migrate(placement, "readmodel", "rm_schema_history");
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.delivery.DeliveryReportChanged;
 import com.jitrace.app.organisation.event.EventLog;
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.job.JobEnded;
 import com.jitrace.app.supply.quality.NoticeGiven;
@@ -44,14 +44,16 @@ class UpgradeToEventLogTest {
                 "INSERT INTO quality_notice_telling (id, notice_id, tenant_id, party_id, told_at) VALUES ('waiting', 'n', 't', 'p', 0), ('copied', 'n', 'u', 'q', 9)",
                 "UPDATE rm_cursor SET height = 77");
 
-        APPLICATION.the(Provisioning.class).provision(Placement.initial(organisation, DatabaseServers.FIRST));
+        APPLICATION
+                .the(DatabaseProvisioner.class)
+                .provision(DatabasePlacement.initial(organisation, DatabaseServers.FIRST));
         TestReadModels.empty(organisation);
 
         Databases databases = APPLICATION.the(Databases.class);
         assertThat(databases.of(organisation, Sql.of("SELECT idem_key FROM idempotency")::texts))
                 .containsExactly("answered");
         databases.inTransaction(organisation, () -> {
-            APPLICATION.the(Events.class).publishBlock(77, List.of(new JobEnded("old", "", "", false, "")));
+            APPLICATION.the(EventPublisher.class).publishBlock(77, List.of(new JobEnded("old", "", "", false, "")));
             return true;
         });
         List<StoredEvent> events = APPLICATION.the(EventLog.class).after(organisation, 0, Set.of(), 9);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -22,13 +22,13 @@ class SweepingTest {
     private final TestApplication application = TestApplication.running();
     private final Databases databases = application.the(Databases.class);
     private final OrganisationId organisation =
-            application.the(Organisations.class).prepare();
-    private final SweepingChore chore = application.the(SweepingChore.class);
+            application.the(OrganisationDirectory.class).prepare();
+    private final RetentionTask retentionTask = application.the(RetentionTask.class);
     private final long now = application.clock().millis();
 
     @Test
     void rowsGoWhenTheirTermHasEndedAndRecordedFilesStay() {
-        assertThat(dueAt()).isEqualTo(Chore.NEVER);
+        assertThat(dueAt()).isEqualTo(ScheduledTask.NEVER);
         insert(
                 "idempotency (account_id, idem_key, request_hash, created_at)",
                 IntStream.range(0, 1_201)
@@ -51,7 +51,7 @@ class SweepingTest {
                 List.of(List.of("movements", "{}", "", "", "", "", ACCOUNT, "recorded", daysAgo(900), "sell:1")));
         assertThat(dueAt()).isLessThan(now);
 
-        chore.run(organisation);
+        retentionTask.run(organisation);
 
         assertThat(texts("SELECT idem_key FROM idempotency")).containsExactly("key0");
         assertThat(texts("SELECT kind FROM notice")).containsExactly("young");
@@ -81,7 +81,7 @@ class SweepingTest {
                         List.of("", 0, 0, "sell", "", "", "old", daysAgo(401)),
                         List.of("", 0, 0, "sell", "", "", "young", daysAgo(399))));
 
-        chore.run(organisation);
+        retentionTask.run(organisation);
 
         assertThat(texts("SELECT id FROM job")).containsExactlyInAnyOrder("young", "ofFile", "waiting");
         assertThat(texts("SELECT token_hash FROM code_link")).containsExactly("young");
@@ -95,7 +95,7 @@ class SweepingTest {
         String account = brand.person(Role.BRAND_ADMIN).accountId();
         String staffed = brand.id().value();
         String empty = application
-                .the(Organisations.class)
+                .the(OrganisationDirectory.class)
                 .registerNewPartner("Never came in")
                 .orElseThrow()
                 .id()
@@ -125,7 +125,7 @@ class SweepingTest {
             return true;
         });
 
-        application.the(SweepingControlDatabase.class).sweepIfDue();
+        application.the(ControlDatabaseSweeper.class).sweepIfDue();
 
         assertThat(inControl("SELECT hash FROM api_key WHERE account_id = ?", account))
                 .containsExactly("young");
@@ -147,7 +147,7 @@ class SweepingTest {
 
     private long dueAt() {
         return databases.inTransaction(
-                organisation, () -> chore.schedule(organisation).dueAt(new Chore.Look(now, false)));
+                organisation, () -> retentionTask.schedule(organisation).dueAt(new ScheduledTask.Look(now, false)));
     }
 
     private List<String> texts(String query) {

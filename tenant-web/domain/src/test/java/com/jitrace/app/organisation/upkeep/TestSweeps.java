@@ -11,11 +11,11 @@ public final class TestSweeps {
     private TestSweeps() {}
 
     public static void control() {
-        APPLICATION.the(SweepingControlDatabase.class).sweep(APPLICATION.clock().millis());
+        APPLICATION.the(ControlDatabaseSweeper.class).sweep(APPLICATION.clock().millis());
     }
 
     public static void of(OrganisationId organisation) {
-        APPLICATION.the(SweepingChore.class).run(organisation);
+        APPLICATION.the(RetentionTask.class).run(organisation);
     }
 
     public static long daysAgo(int days) {

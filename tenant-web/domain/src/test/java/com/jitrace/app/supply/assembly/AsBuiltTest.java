@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AssemblySnapshot;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,9 +27,9 @@ class AsBuiltTest {
             CAR,
             1,
             List.of(
-                    new Bill.Line(WHEEL, 4, Tracing.PIECE),
-                    new Bill.Line(SCREW, 20, Tracing.LOT),
-                    new Bill.Line(OIL, 5, Tracing.NONE)));
+                    new Bill.Line(WHEEL, 4, TracingMode.PIECE),
+                    new Bill.Line(SCREW, 20, TracingMode.LOT),
+                    new Bill.Line(OIL, 5, TracingMode.NONE)));
     private static final ItemState HERE =
             ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustodian("me");
 
@@ -114,7 +114,7 @@ class AsBuiltTest {
 
     @Test
     void aBillNamesEveryPartOnceAndNeverItself() {
-        Bill.Line wheel = new Bill.Line(WHEEL, 4, Tracing.PIECE);
+        Bill.Line wheel = new Bill.Line(WHEEL, 4, TracingMode.PIECE);
         assertThat(BILL.fault()).isEmpty();
         assertThat(new Bill(CAR, 0, List.of()).fault()).contains("assembly.bill-empty");
         assertThat(new Bill(CAR, 0, List.of(wheel, wheel)).fault()).contains("assembly.bill-twice");

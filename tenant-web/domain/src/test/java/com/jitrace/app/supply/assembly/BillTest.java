@@ -2,13 +2,13 @@ package com.jitrace.app.supply.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.TracingMode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BillTest {
-    private static final Bill.Line WHEEL = new Bill.Line("w", 4, Tracing.PIECE);
-    private static final Bill.Line OIL = new Bill.Line("o", 5, Tracing.NONE);
+    private static final Bill.Line WHEEL = new Bill.Line("w", 4, TracingMode.PIECE);
+    private static final Bill.Line OIL = new Bill.Line("o", 5, TracingMode.NONE);
 
     @Test
     void nothingIsShownUnlessSomebodySaysSo() {

@@ -3,13 +3,13 @@ package com.jitrace.app.supply.assembly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.supply.assembly.ShownPart.BuiltIn;
 import com.jitrace.app.supply.assembly.ShownPart.Condition;
 import com.jitrace.app.supply.assembly.ShownPart.Maker;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.testing.TestApplication;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +23,7 @@ class ShownPartQueriesTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
     private static final OrganisationId BRAND =
-            APPLICATION.the(Organisations.class).prepare();
+            APPLICATION.the(OrganisationDirectory.class).prepare();
     private static final String PARTY = "b".repeat(32);
     private static final String SUPPLIER = "c".repeat(32);
     private static final String GEARBOX = "0".repeat(32);
@@ -73,7 +73,10 @@ class ShownPartQueriesTest {
                 "INSERT INTO rm_stock_event (leaf_index, lot, act, author, from_holder, to_holder, qty, block_time) VALUES"
                         + " (40, '" + SCREWS + "', 'assemble', '" + PARTY + "', '" + PARTY + "', '9F3KQ/4', 8, " + DAY_2
                         + ")");
-        save(line(SHAFT, Tracing.PIECE, true), line(SCREW, Tracing.LOT, true), line(SEAL, Tracing.PIECE, false));
+        save(
+                line(SHAFT, TracingMode.PIECE, true),
+                line(SCREW, TracingMode.LOT, true),
+                line(SEAL, TracingMode.PIECE, false));
     }
 
     @Test
@@ -89,10 +92,10 @@ class ShownPartQueriesTest {
 
     @Test
     void theNewestBillDecides() {
-        save(line(SHAFT, Tracing.PIECE, false), line(SEAL, Tracing.PIECE, true));
+        save(line(SHAFT, TracingMode.PIECE, false), line(SEAL, TracingMode.PIECE, true));
         assertThat(inside(4)).extracting(ShownPart::name).containsExactly("Seal");
         assertThat(asks()).isTrue();
-        save(line(SHAFT, Tracing.PIECE, false));
+        save(line(SHAFT, TracingMode.PIECE, false));
         assertThat(inside(4)).isEmpty();
         assertThat(asks()).as("the page asks nothing where nothing is shown").isFalse();
     }
@@ -173,7 +176,7 @@ class ShownPartQueriesTest {
         return (System.nanoTime() - begun) / 1e6 / ROUNDS;
     }
 
-    private static Bill.Line line(String part, Tracing tracing, boolean shown) {
+    private static Bill.Line line(String part, TracingMode tracing, boolean shown) {
         return new Bill.Line(part, 8, tracing, shown);
     }
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.supply.decision.ScanFacts.Known;
 import com.jitrace.app.supply.decision.ScanFacts.Warnings;
 import com.jitrace.app.supply.decision.ScanFacts.Whereabouts;
-import com.jitrace.app.supply.gate.Expectation;
-import com.jitrace.app.supply.gate.Sampling;
+import com.jitrace.app.supply.gate.GatePartNumbers;
+import com.jitrace.app.supply.gate.SamplingPlan;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -19,65 +19,76 @@ class GateDecisionTest {
     private static final String BRAKE = "1".repeat(32);
     private static final String SENSOR = "2".repeat(32);
     private static final String STRANGE = "3".repeat(32);
-    private static final Expectation EXPECTED = new Expectation(Set.of(BRAKE), Set.of(SENSOR));
+    private static final GatePartNumbers EXPECTED = new GatePartNumbers(Set.of(BRAKE), Set.of(SENSOR));
     private static final Warnings NONE = new Warnings(false, false);
 
     @Test
     void anExpectedPartOfAnAuthorisedSupplierThatArrivesIsAccepted() {
         assertThat(judged(new Known(BRAKE, Whereabouts.ARRIVING, true, true, NONE)))
-                .isEqualTo(new GateDecision(Decision.ACCEPT, List.of()));
+                .isEqualTo(new GateDecision(GateVerdictKind.ACCEPT, List.of()));
     }
 
     @Test
     void eachKindOfBadPartIsRefusedWithItsOwnReason() {
-        assertThat(judged(new ScanFacts.NoCode())).isEqualTo(because(Decision.REJECT, Reason.NO_CODE));
-        assertThat(judged(new ScanFacts.Mistyped())).isEqualTo(because(Decision.REJECT, Reason.MISTYPED));
-        assertThat(judged(new ScanFacts.Unknown())).isEqualTo(because(Decision.REJECT, Reason.UNKNOWN));
+        assertThat(judged(new ScanFacts.NoCode()))
+                .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.NO_CODE));
+        assertThat(judged(new ScanFacts.Mistyped()))
+                .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.MISTYPED));
+        assertThat(judged(new ScanFacts.Unknown()))
+                .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.UNKNOWN));
         assertThat(judged(new Known(STRANGE, Whereabouts.ARRIVING, true, true, NONE)))
-                .isEqualTo(because(Decision.REJECT, Reason.WRONG_PART));
+                .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.WRONG_PART));
         assertThat(judged(new Known(SENSOR, Whereabouts.ARRIVING, true, true, NONE)))
-                .isEqualTo(because(Decision.REJECT, Reason.WRONG_PLACE));
+                .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.WRONG_PLACE));
         assertThat(judged(new Known(BRAKE, Whereabouts.ELSEWHERE, true, true, NONE)))
-                .isEqualTo(because(Decision.REJECT, Reason.NOT_ADDRESSED));
+                .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.NOT_ADDRESSED));
         assertThat(judged(new Known(BRAKE, Whereabouts.HERE, true, true, NONE)))
-                .isEqualTo(because(Decision.REJECT, Reason.ALREADY_RECEIVED));
+                .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.ALREADY_RECEIVED));
         assertThat(judged(new Known(BRAKE, Whereabouts.ENDED, true, true, NONE)))
-                .isEqualTo(because(Decision.REJECT, Reason.CANCELLED));
+                .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.CANCELLED));
         assertThat(judged(new Known(BRAKE, Whereabouts.ARRIVING_IN_UNIT, true, true, NONE)))
-                .isEqualTo(because(Decision.QUARANTINE, Reason.IN_UNIT));
+                .isEqualTo(because(GateVerdictKind.QUARANTINE, GateRefusalReason.IN_UNIT));
         assertThat(judged(new Known(BRAKE, Whereabouts.ARRIVING, true, true, new Warnings(true, false))))
-                .isEqualTo(because(Decision.QUARANTINE, Reason.RECALLED));
+                .isEqualTo(because(GateVerdictKind.QUARANTINE, GateRefusalReason.RECALLED));
         assertThat(judged(new Known(BRAKE, Whereabouts.ARRIVING, true, true, new Warnings(false, true))))
-                .isEqualTo(because(Decision.QUARANTINE, Reason.ON_HOLD));
+                .isEqualTo(because(GateVerdictKind.QUARANTINE, GateRefusalReason.ON_HOLD));
     }
 
     @Test
     void aSupplierMustHaveBeenAuthorisedWhenThePartWasMadeAndMustBeNow() {
         assertThat(judged(new Known(BRAKE, Whereabouts.ARRIVING, false, true, NONE)))
-                .isEqualTo(because(Decision.REJECT, Reason.NOT_AUTHORISED));
+                .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.NOT_AUTHORISED));
         assertThat(judged(new Known(BRAKE, Whereabouts.ARRIVING, true, false, NONE)))
-                .isEqualTo(because(Decision.REJECT, Reason.NOT_AUTHORISED));
+                .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.NOT_AUTHORISED));
     }
 
     @Test
     void theHardestReasonDecidesAndAllAreNamed() {
         assertThat(judged(new Known(SENSOR, Whereabouts.ARRIVING, true, true, new Warnings(true, true))))
-                .isEqualTo(because(Decision.REJECT, Reason.WRONG_PLACE, Reason.RECALLED, Reason.ON_HOLD));
+                .isEqualTo(because(
+                        GateVerdictKind.REJECT,
+                        GateRefusalReason.WRONG_PLACE,
+                        GateRefusalReason.RECALLED,
+                        GateRefusalReason.ON_HOLD));
     }
 
     @Test
     void measurementsAddTheirReasons() {
         GateDecision accepted = judged(new Known(BRAKE, Whereabouts.ARRIVING, true, true, NONE));
-        assertThat(accepted.and(List.of(Reason.OUT_OF_TOLERANCE)))
-                .isEqualTo(because(Decision.QUARANTINE, Reason.OUT_OF_TOLERANCE));
-        assertThat(accepted.and(List.of(Reason.OUT_OF_TOLERANCE, Reason.SPECIFICATION_DIFFERS)))
-                .isEqualTo(because(Decision.REJECT, Reason.SPECIFICATION_DIFFERS, Reason.OUT_OF_TOLERANCE));
+        assertThat(accepted.and(List.of(GateRefusalReason.OUT_OF_TOLERANCE)))
+                .isEqualTo(because(GateVerdictKind.QUARANTINE, GateRefusalReason.OUT_OF_TOLERANCE));
+        assertThat(accepted.and(List.of(GateRefusalReason.OUT_OF_TOLERANCE, GateRefusalReason.SPECIFICATION_DIFFERS)))
+                .isEqualTo(because(
+                        GateVerdictKind.REJECT,
+                        GateRefusalReason.SPECIFICATION_DIFFERS,
+                        GateRefusalReason.OUT_OF_TOLERANCE));
     }
 
     @Test
     void whatWasLetInWithoutANetworkAndIsRefusedNowIsPutAside() {
         assertThat(judged(new ScanFacts.Unknown()).afterAcceptingOffline())
-                .isEqualTo(because(Decision.QUARANTINE, Reason.UNKNOWN, Reason.ACCEPTED_OFFLINE));
+                .isEqualTo(because(
+                        GateVerdictKind.QUARANTINE, GateRefusalReason.UNKNOWN, GateRefusalReason.ACCEPTED_OFFLINE));
         assertThat(judged(new Known(BRAKE, Whereabouts.ARRIVING, true, true, NONE))
                         .afterAcceptingOffline()
                         .isAccepted())
@@ -86,17 +97,17 @@ class GateDecisionTest {
 
     @Test
     void nobodyOverridesWhatTheChainOrTheCodeSays() {
-        assertThat(EnumSet.allOf(Reason.class).stream().filter(Reason::isOverridable))
+        assertThat(EnumSet.allOf(GateRefusalReason.class).stream().filter(GateRefusalReason::isOverridable))
                 .containsExactly(
-                        Reason.WRONG_PART,
-                        Reason.WRONG_PLACE,
-                        Reason.ON_HOLD,
-                        Reason.SPECIFICATION_DIFFERS,
-                        Reason.OUT_OF_TOLERANCE);
-        assertThat(GateDecision.because(List.of(Reason.WRONG_PART, Reason.NOT_AUTHORISED))
+                        GateRefusalReason.WRONG_PART,
+                        GateRefusalReason.WRONG_PLACE,
+                        GateRefusalReason.ON_HOLD,
+                        GateRefusalReason.SPECIFICATION_DIFFERS,
+                        GateRefusalReason.OUT_OF_TOLERANCE);
+        assertThat(GateDecision.because(List.of(GateRefusalReason.WRONG_PART, GateRefusalReason.NOT_AUTHORISED))
                         .isOverridable())
                 .isFalse();
-        assertThat(GateDecision.because(List.of(Reason.WRONG_PART, Reason.ON_HOLD))
+        assertThat(GateDecision.because(List.of(GateRefusalReason.WRONG_PART, GateRefusalReason.ON_HOLD))
                         .isOverridable())
                 .isTrue();
         assertThat(GateDecision.because(List.of()).isOverridable()).isFalse();
@@ -104,29 +115,29 @@ class GateDecisionTest {
 
     @Test
     void theChainTakesEveryReasonsCode() {
-        assertThat(Arrays.stream(Reason.values()).map(Reason::onChain))
+        assertThat(Arrays.stream(GateRefusalReason.values()).map(GateRefusalReason::onChain))
                 .allMatch(code -> code.matches("[a-z0-9][a-z0-9-]{0,39}"));
     }
 
     @Test
     void aSamplingPlanAsksForEveryNthOrTheFirstOfALot() {
-        Sampling third = new Sampling(Sampling.Plan.EVERY, 3);
+        SamplingPlan third = new SamplingPlan(SamplingPlan.Plan.EVERY, 3);
         assertThat(LongStream.range(0, 4).map(judged -> third.dueWithin(judged, 1)))
                 .containsExactly(1L, 0L, 0L, 1L);
         assertThat(third.dueWithin(1, 9)).isEqualTo(3);
-        Sampling firstTwo = new Sampling(Sampling.Plan.FIRST, 2);
+        SamplingPlan firstTwo = new SamplingPlan(SamplingPlan.Plan.FIRST, 2);
         assertThat(LongStream.range(0, 3).map(judged -> firstTwo.dueWithin(judged, 1)))
                 .containsExactly(1L, 1L, 0L);
         assertThat(firstTwo.dueWithin(0, 9)).isEqualTo(2);
-        assertThat(Sampling.NOTHING.dueWithin(0, 1)).isZero();
-        assertThatThrownBy(() -> new Sampling(Sampling.Plan.EVERY, 0)).hasMessageContaining("EVERY 0");
+        assertThat(SamplingPlan.NOTHING.dueWithin(0, 1)).isZero();
+        assertThatThrownBy(() -> new SamplingPlan(SamplingPlan.Plan.EVERY, 0)).hasMessageContaining("EVERY 0");
     }
 
     private static GateDecision judged(ScanFacts facts) {
         return GateDecision.of(facts, EXPECTED);
     }
 
-    private static GateDecision because(Decision decision, Reason... reasons) {
+    private static GateDecision because(GateVerdictKind decision, GateRefusalReason... reasons) {
         return new GateDecision(decision, List.of(reasons));
     }
 }

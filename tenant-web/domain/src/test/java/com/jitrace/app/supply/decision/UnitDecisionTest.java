@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.supply.decision.ScanFacts.Known;
 import com.jitrace.app.supply.decision.ScanFacts.Warnings;
 import com.jitrace.app.supply.decision.ScanFacts.Whereabouts;
-import com.jitrace.app.supply.gate.Expectation;
-import com.jitrace.app.supply.gate.Sampling;
+import com.jitrace.app.supply.gate.GatePartNumbers;
+import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class UnitDecisionTest {
     private static final String BRAKE = "1".repeat(32);
     private static final String STRANGE = "3".repeat(32);
-    private static final Expectation EXPECTED = new Expectation(Set.of(BRAKE), Set.of());
+    private static final GatePartNumbers EXPECTED = new GatePartNumbers(Set.of(BRAKE), Set.of());
     private static final Warnings NONE = new Warnings(false, false);
     private static final ScanFacts GOOD = new Known(BRAKE, Whereabouts.ARRIVING_IN_UNIT, true, true, NONE);
     private static final ScanFacts RECALLED =
@@ -32,7 +32,7 @@ class UnitDecisionTest {
     @Test
     void aUnitOfGoodPartsComesIn() {
         UnitDecision judged = judged(Whereabouts.ARRIVING, stretch(0, 3, GOOD), stretch(7, 7, GOOD));
-        assertThat(judged.decision()).isEqualTo(new GateDecision(Decision.ACCEPT, List.of()));
+        assertThat(judged.decision()).isEqualTo(new GateDecision(GateVerdictKind.ACCEPT, List.of()));
         assertThat(judged.troubles()).isEmpty();
     }
 
@@ -48,27 +48,33 @@ class UnitDecisionTest {
                 stretch(8, 8, new ScanFacts.Unknown()));
         assertThat(judged.decision())
                 .isEqualTo(new GateDecision(
-                        Decision.REJECT,
-                        List.of(Reason.UNKNOWN, Reason.NOT_AUTHORISED, Reason.WRONG_PART, Reason.RECALLED)));
+                        GateVerdictKind.REJECT,
+                        List.of(
+                                GateRefusalReason.UNKNOWN,
+                                GateRefusalReason.NOT_AUTHORISED,
+                                GateRefusalReason.WRONG_PART,
+                                GateRefusalReason.RECALLED)));
         assertThat(judged.troubles())
                 .containsExactly(
-                        new PartUnit.FaultyRange("BATCH", new Run.Span(4, 6), List.of(Reason.RECALLED)),
+                        new PartUnit.FaultyRange("BATCH", new Run.Span(4, 6), List.of(GateRefusalReason.RECALLED)),
                         new PartUnit.FaultyRange(
-                                "BATCH", new Run.Span(7, 7), List.of(Reason.NOT_AUTHORISED, Reason.WRONG_PART)),
-                        new PartUnit.FaultyRange("BATCH", new Run.Span(8, 8), List.of(Reason.UNKNOWN)));
+                                "BATCH",
+                                new Run.Span(7, 7),
+                                List.of(GateRefusalReason.NOT_AUTHORISED, GateRefusalReason.WRONG_PART)),
+                        new PartUnit.FaultyRange("BATCH", new Run.Span(8, 8), List.of(GateRefusalReason.UNKNOWN)));
     }
 
     @Test
     void whatTheUnitItselfIsComesFirst() {
         assertThat(judged(Whereabouts.HERE, stretch(0, 3, RECALLED)).decision().reasons())
-                .containsExactly(Reason.ALREADY_RECEIVED);
+                .containsExactly(GateRefusalReason.ALREADY_RECEIVED);
         assertThat(judged(Whereabouts.ELSEWHERE, stretch(0, 3, GOOD)).decision().reasons())
-                .containsExactly(Reason.NOT_ADDRESSED);
+                .containsExactly(GateRefusalReason.NOT_ADDRESSED);
         assertThat(judged(Whereabouts.ARRIVING_IN_UNIT, stretch(0, 3, GOOD))
                         .decision()
                         .reasons())
-                .containsExactly(Reason.IN_UNIT);
-        assertThat(judged(Whereabouts.ARRIVING).decision().reasons()).containsExactly(Reason.EMPTY_UNIT);
+                .containsExactly(GateRefusalReason.IN_UNIT);
+        assertThat(judged(Whereabouts.ARRIVING).decision().reasons()).containsExactly(GateRefusalReason.EMPTY_UNIT);
     }
 
     @Test
@@ -77,27 +83,30 @@ class UnitDecisionTest {
                 "b".repeat(32),
                 40,
                 List.of(
-                        new PartUnit.FaultyRange("D8F1C", new Run.Span(4, 6), List.of(Reason.RECALLED, Reason.ON_HOLD)),
-                        new PartUnit.FaultyRange("D8F1C", new Run.Span(9, 9), List.of(Reason.UNKNOWN))));
+                        new PartUnit.FaultyRange(
+                                "D8F1C",
+                                new Run.Span(4, 6),
+                                List.of(GateRefusalReason.RECALLED, GateRefusalReason.ON_HOLD)),
+                        new PartUnit.FaultyRange("D8F1C", new Run.Span(9, 9), List.of(GateRefusalReason.UNKNOWN))));
         assertThat(unit.written())
                 .hasToString("{\"parts\":[{\"first\":4,\"last\":6,\"reasons\":\"RECALLED ON_HOLD\",\"ref\":\"D8F1C\"},"
                         + "{\"first\":9,\"last\":9,\"reasons\":\"UNKNOWN\",\"ref\":\"D8F1C\"}]}");
         assertThat(PartUnit.read(unit.written().toString())).isEqualTo(unit.troubles());
         assertThat(unit.troubles().stream().map(PartUnit.FaultyRange::shown)).containsExactly("D8F1C/4-6", "D8F1C/9");
-        assertThat(unit.ownOf(List.of(Reason.RECALLED, Reason.ACCEPTED_OFFLINE)))
-                .containsExactly(Reason.ACCEPTED_OFFLINE);
+        assertThat(unit.ownOf(List.of(GateRefusalReason.RECALLED, GateRefusalReason.ACCEPTED_OFFLINE)))
+                .containsExactly(GateRefusalReason.ACCEPTED_OFFLINE);
     }
 
     @Test
     void aSampleFallsOnAUnitWhenOneOfItsPartsIsDue() {
-        Sampling third = new Sampling(Sampling.Plan.EVERY, 3);
+        SamplingPlan third = new SamplingPlan(SamplingPlan.Plan.EVERY, 3);
         assertThat(third.dueWithin(0, 1)).isOne();
         assertThat(third.dueWithin(1, 2)).isZero();
         assertThat(third.dueWithin(1, 3)).isOne();
         assertThat(third.dueWithin(3, 1)).isOne();
-        Sampling first = new Sampling(Sampling.Plan.FIRST, 2);
+        SamplingPlan first = new SamplingPlan(SamplingPlan.Plan.FIRST, 2);
         assertThat(first.dueWithin(1, 5)).isOne();
         assertThat(first.dueWithin(2, 5)).isZero();
-        assertThat(Sampling.NOTHING.dueWithin(0, 5)).isZero();
+        assertThat(SamplingPlan.NOTHING.dueWithin(0, 5)).isZero();
     }
 }

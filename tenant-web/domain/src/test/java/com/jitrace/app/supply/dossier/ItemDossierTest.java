@@ -151,9 +151,10 @@ class ItemDossierTest {
     @Test
     void aDocumentIsNamedByAWholeTextOfSixtyFourDigits() {
         String hash = "0a".repeat(32);
-        assertThat(NamedDocuments.hashes("{\"a\":\"" + hash + "\",\"b\":[\"x\",\"" + "0b".repeat(32) + "\"]}"))
+        assertThat(DossierDocumentCollector.hashes(
+                        "{\"a\":\"" + hash + "\",\"b\":[\"x\",\"" + "0b".repeat(32) + "\"]}"))
                 .containsExactly(hash, "0b".repeat(32));
-        assertThat(NamedDocuments.hashes("{\"a\":\"" + hash + "0\",\"b\":\"" + hash.substring(1) + "\"}"))
+        assertThat(DossierDocumentCollector.hashes("{\"a\":\"" + hash + "0\",\"b\":\"" + hash.substring(1) + "\"}"))
                 .isEmpty();
     }
 }

@@ -2,9 +2,9 @@ package com.jitrace.app.supply.part;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.media.TakingFiles;
-import com.jitrace.app.governance.Authorising;
-import com.jitrace.app.governance.tier.EndingPartnerships;
+import com.jitrace.app.goods.media.MediaUploadService;
+import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.governance.tier.PartnershipEndService;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationDocument;
 import com.jitrace.app.testing.TestWorks;
@@ -26,30 +26,39 @@ class DismissedSupplierTest {
     @ValueSource(booleans = {false, true})
     void getsNoLaterSpecificationNoLaterDrawingAndNoList(boolean partnershipEnds) throws IOException {
         String earlier = specifyWithDrawing("earlier");
-        assertThat(works.<DrawingCodes, Object>supplier(DrawingCodes.class, it -> it.fetch(works.ref)))
-                .isInstanceOf(DrawingCodes.Fetched.class);
+        assertThat(works.<CodeDrawService, Object>supplier(
+                        CodeDrawService.class, codeDrawService -> codeDrawService.fetch(works.ref)))
+                .isInstanceOf(CodeDrawService.Fetched.class);
         if (partnershipEnds) {
-            works.admin(EndingPartnerships.class, it -> it.end(works.supplierParty, ""));
+            works.admin(
+                    PartnershipEndService.class,
+                    partnershipEndService -> partnershipEndService.end(works.supplierParty, ""));
         } else {
-            works.admin(Authorising.class, it -> it.revoke(it.all().getFirst().id()));
+            works.admin(
+                    AuthorisationService.class,
+                    authorisationService -> authorisationService.revoke(
+                            authorisationService.all().getFirst().id()));
         }
         works.settle();
 
         String later = specifyWithDrawing("later");
 
-        assertThat(works.supplier(Supplying.class, Supplying::offers)
+        assertThat(works.supplier(SupplierPartService.class, SupplierPartService::offers)
                         .getFirst()
                         .part()
                         .version())
                 .isEqualTo(2);
         assertThat(drawing(earlier)).isPresent();
         assertThat(drawing(later)).isEmpty();
-        assertThat(works.<DrawingCodes, Object>supplier(DrawingCodes.class, it -> it.fetch(works.ref)))
-                .isEqualTo(new DrawingCodes.NotFetched("part.not-authorised-now"));
+        assertThat(works.<CodeDrawService, Object>supplier(
+                        CodeDrawService.class, codeDrawService -> codeDrawService.fetch(works.ref)))
+                .isEqualTo(new CodeDrawService.NotFetched("part.not-authorised-now"));
     }
 
-    private Optional<PartFiles.Shown> drawing(String hash) {
-        return works.supplier(PartFiles.class, it -> it.findDrawing(works.supplierParty, works.seal, hash));
+    private Optional<PartFileService.Shown> drawing(String hash) {
+        return works.supplier(
+                PartFileService.class,
+                partFileService -> partFileService.findDrawing(works.supplierParty, works.seal, hash));
     }
 
     private String specifyWithDrawing(String title) throws IOException {
@@ -60,14 +69,15 @@ class DismissedSupplierTest {
             pdf.getDocumentInformation().setTitle(title);
             pdf.save(file);
         }
-        String hash = ((TakingFiles.Taken)
-                        works.admin(PartFiles.class, it -> it.take(new ByteArrayInputStream(file.toByteArray()))))
+        String hash = ((MediaUploadService.Taken) works.admin(
+                        PartFileService.class,
+                        partFileService -> partFileService.take(new ByteArrayInputStream(file.toByteArray()))))
                 .hash();
         works.admin(
-                Specifying.class,
-                it -> it.specify(
+                SpecificationService.class,
+                specificationService -> specificationService.specify(
                         works.seal,
-                        Tracing.LOT,
+                        TracingMode.LOT,
                         new Specification(
                                 List.of(),
                                 List.of(new SpecificationDocument(SpecificationDocument.Kind.DRAWING, title, hash)))));

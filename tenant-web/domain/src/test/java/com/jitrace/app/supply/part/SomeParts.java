@@ -1,7 +1,7 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.supply.specification.Characteristic;
-import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
 import java.math.BigDecimal;
@@ -39,8 +39,11 @@ public final class SomeParts {
         return text.isEmpty() ? Optional.empty() : Optional.of(new BigDecimal(text));
     }
 
-    public static Measured measured(String length, String hardness) {
-        return new Measured(
-                Map.of("length", new Measured.Value(length, "mm"), "hardness", new Measured.Value(hardness, "[HRC]")));
+    public static MeasuredValues measured(String length, String hardness) {
+        return new MeasuredValues(Map.of(
+                "length",
+                new MeasuredValues.Value(length, "mm"),
+                "hardness",
+                new MeasuredValues.Value(hardness, "[HRC]")));
     }
 }

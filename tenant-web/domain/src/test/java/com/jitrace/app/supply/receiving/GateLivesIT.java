@@ -5,21 +5,21 @@ import static com.jitrace.app.testing.TestWorks.PLACE;
 import static com.jitrace.app.testing.TestWorks.THICK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.decision.Decision;
-import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.ScanRequest;
-import com.jitrace.app.supply.gate.Sampling;
+import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.StandardWords;
+import com.jitrace.app.supply.purchasing.PartReturnService;
 import com.jitrace.app.supply.purchasing.SupplierRatingQueries;
 import com.jitrace.app.supply.purchasing.SupplyFigures;
-import com.jitrace.app.supply.purchasing.TakingPartsBack;
+import com.jitrace.app.supply.recall.ContentRecallService;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.supply.recall.RecallingContents;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestWorks;
 import com.jitrace.rules.TestSeed;
@@ -56,7 +56,7 @@ class GateLivesIT {
     private final Random chance = new Random(SEED);
     private final TestWorks works = new TestWorks(PARTS);
     private final List<String> gates =
-            List.of(works.gate(Sampling.NOTHING), works.gate(new Sampling(Sampling.Plan.EVERY, 4)));
+            List.of(works.gate(SamplingPlan.NOTHING), works.gate(new SamplingPlan(SamplingPlan.Plan.EVERY, 4)));
     private final BitSet bad = new BitSet();
     private final BitSet recalled = new BitSet();
     private final BitSet in = new BitSet();
@@ -155,29 +155,29 @@ class GateLivesIT {
                         TestWorks.request(thickness.isEmpty() ? label(index) : works.code(index), thickness, offline)));
     }
 
-    private ScanningParts.Answer answer(Role role, String gate, ScanRequest scan) {
-        return works.as(role, ScanningParts.class, it -> it.scan(gate, List.of(scan)))
+    private GateScanService.Answer answer(Role role, String gate, ScanRequest scan) {
+        return works.as(role, GateScanService.class, gateScanService -> gateScanService.scan(gate, List.of(scan)))
                 .getFirst();
     }
 
     private void byTwoClerks(int index) {
         ScanRequest scan = ScanRequest.of(label(index));
-        CompletableFuture<ScanningParts.Answer> other =
+        CompletableFuture<GateScanService.Answer> other =
                 CompletableFuture.supplyAsync(() -> answer(Role.BRAND_USER, gates.getLast(), scan));
         note(index, answer(Role.CLERK, gates.getFirst(), scan));
         note(index, other.join());
         meet("two clerks");
     }
 
-    private void note(int index, ScanningParts.Answer answer) {
+    private void note(int index, GateScanService.Answer answer) {
         meet("scans");
-        if (answer instanceof ScanningParts.Decided decided) {
+        if (answer instanceof GateScanService.Decided decided) {
             lastScan.put(index, decided.scan().id());
-            if (decided.scan().reasons().contains(Reason.ALREADY_RECEIVED)) {
+            if (decided.scan().reasons().contains(GateRefusalReason.ALREADY_RECEIVED)) {
                 scannedWhenIn.set(index);
             }
             decided.scan().reasons().forEach(reason -> meet(reason.name()));
-            if (decided.scan().decision() == Decision.ACCEPT) {
+            if (decided.scan().decision() == GateVerdictKind.ACCEPT) {
                 together(index).forEach(part -> cameIn(part, isGood(part)));
             }
         }
@@ -197,19 +197,25 @@ class GateLivesIT {
             holds.put(
                     index,
                     works.clerk(
-                                    HoldingParts.class,
-                                    it -> it.hold(PartHold.Target.ofItems(works.ref, index, index), "suspect"))
+                                    PartHoldService.class,
+                                    partHoldService -> partHoldService.hold(
+                                            PartHold.Target.ofItems(works.ref, index, index), "suspect"))
                             .orElseThrow());
         } else {
-            works.admin(HoldingParts.class, it -> it.lift(hold, "cleared"));
+            works.admin(PartHoldService.class, partHoldService -> partHoldService.lift(hold, "cleared"));
         }
     }
 
     private void letIn(int index) {
-        if (works.clerk(OverridingDecisions.class, it -> it.ask(lastScan.getOrDefault(index, ""), "needed"))
-                        instanceof OverridingDecisions.Asked asked
-                && works.admin(TwoPersons.class, it -> it.decide(asked.approvalId(), true))
-                        instanceof TwoPersons.Decided) {
+        if (works.clerk(
+                                GateOverrideService.class,
+                                gateOverrideService ->
+                                        gateOverrideService.ask(lastScan.getOrDefault(index, ""), "needed"))
+                        instanceof GateOverrideService.Asked asked
+                && works.admin(
+                                ApprovalService.class,
+                                approvalService -> approvalService.decide(asked.approvalId(), true))
+                        instanceof ApprovalService.Decided) {
             cameIn(index, !recalled.get(index) && !sentBack.get(index) && !packed.get(index));
             meet("let in");
         }
@@ -217,17 +223,18 @@ class GateLivesIT {
 
     private void sendBack(int index) {
         if (works.clerk(
-                        ClearingGates.class,
-                        it -> it.sendBack(packed.get(index) ? label(index) : works.ref + "/" + index, "not wanted"))
-                instanceof ClearingGates.Cleared) {
+                        GateClearingService.class,
+                        gateClearingService -> gateClearingService.sendBack(
+                                packed.get(index) ? label(index) : works.ref + "/" + index, "not wanted"))
+                instanceof GateClearingService.Cleared) {
             together(index).forEach(sentBack::set);
         }
     }
 
     private void open(int index) {
         if (packed.get(index)
-                && works.clerk(ClearingGates.class, it -> it.open(label(index)))
-                        instanceof ClearingGates.Cleared opened) {
+                && works.clerk(GateClearingService.class, gateClearingService -> gateClearingService.open(label(index)))
+                        instanceof GateClearingService.Cleared opened) {
             int[] good = together(index).filter(this::isGood).toArray();
             assertThat(opened.in()).isIn(0, good.length);
             Arrays.stream(good).limit(opened.in()).forEach(part -> cameIn(part, true));
@@ -238,17 +245,19 @@ class GateLivesIT {
 
     private void recall(int first) {
         works.settle();
-        Accounts accounts = works.application.the(Accounts.class);
+        AccountService accountService = works.application.the(AccountService.class);
         String login = "second" + first + "@" + works.maker.id();
-        accounts.open(works.maker.id(), login, "Second", "a password of a test", Set.of(Role.BRAND_ADMIN));
+        accountService.open(works.maker.id(), login, "Second", "a password of a test", Set.of(Role.BRAND_ADMIN));
         for (int index = first; index < first + IN_A_CASE; index++) {
             String code = works.code(index);
-            RecallingContents.Asked asked = (RecallingContents.Asked) works.admin(
-                    RecallingContents.class, it -> it.ask(code, new RecallNotice("brittle", "send it back")));
+            ContentRecallService.Asked asked = (ContentRecallService.Asked) works.admin(
+                    ContentRecallService.class,
+                    contentRecallService ->
+                            contentRecallService.ask(code, new RecallNotice("brittle", "send it back")));
             asked.approvalIds()
                     .forEach(id -> works.application.as(
-                            accounts.byLogin(login).orElseThrow(),
-                            () -> works.application.the(TwoPersons.class).decide(id, true)));
+                            accountService.byLogin(login).orElseThrow(),
+                            () -> works.application.the(ApprovalService.class).decide(id, true)));
             recalled.set(index);
         }
         works.settle();
@@ -268,8 +277,8 @@ class GateLivesIT {
                     .isTrue();
         }
         works.settle();
-        for (TakingPartsBack.Parcel parcel : works.supplier(TakingPartsBack.class, TakingPartsBack::coming)) {
-            works.supplier(TakingPartsBack.class, it -> it.arrived(parcel.id(), PLACE));
+        for (PartReturnService.Parcel parcel : works.supplier(PartReturnService.class, PartReturnService::coming)) {
+            works.supplier(PartReturnService.class, partReturnService -> partReturnService.arrived(parcel.id(), PLACE));
         }
         works.settle();
     }
@@ -285,7 +294,7 @@ class GateLivesIT {
                                 + " WHERE p.state = 'IN' AND s.decision = 'ACCEPT' AND o.state = 'FINAL' ORDER BY 1")
                 .list(TestApplication.running().the(Session.class), row -> row.getInt(1)));
         assertThat(accepted).isEqualTo(in.stream().boxed().toList());
-        List<Integer> cameTwice = works.clerk(HoldingParts.class, HoldingParts::inForce).stream()
+        List<Integer> cameTwice = works.clerk(PartHoldService.class, PartHoldService::inForce).stream()
                 .filter(hold -> hold.reason().equals(StandardWords.CAME_TWICE.stored()))
                 .map(hold -> hold.target().first())
                 .toList();

@@ -23,8 +23,8 @@ class OnlyWayInTest {
                 .collect(Collectors.toSet());
         assertThat(makers)
                 .as(
-                        "those in goods write through Recording, which asks about the gate; a transfer receives only what is held already; a workshop's spare is judged by InspectingSpares")
+                        "those in goods write through Recording, which asks about the gate; a transfer receives only what is held already; a workshop's spare is judged by SparePartInspector")
                 .containsExactlyInAnyOrder(
-                        "DecisionLog", "PartSwap", "PlannedEntry", "ReceiptEntries", "SettlementMoves");
+                        "GateDecisionLog", "PartSwap", "PlannedEntry", "ReceiptEntryBuilder", "SettlementPlanner");
     }
 }

@@ -51,7 +51,7 @@ class ScannedTextTest {
 
     @Test
     void whatIsKeptOfAScanCanBePrinted() {
-        assertThat(ScanningParts.legible("]d2\u001d01\u0007x\ud800")).isEqualTo("]d2 01 x");
-        assertThat(ScanningParts.legible("😀".repeat(300))).hasSize(GateScan.SEEN_CHARACTERS_MAX);
+        assertThat(GateScanService.legible("]d2\u001d01\u0007x\ud800")).isEqualTo("]d2 01 x");
+        assertThat(GateScanService.legible("😀".repeat(300))).hasSize(GateScan.SEEN_CHARACTERS_MAX);
     }
 }

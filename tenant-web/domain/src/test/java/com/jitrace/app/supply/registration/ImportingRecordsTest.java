@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.importing.ImportOutcome;
-import com.jitrace.app.organisation.importing.ImportingFiles;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.TableSlots;
 import com.jitrace.app.testing.FullSlots;
@@ -31,32 +31,36 @@ class ImportingRecordsTest {
         assertThat(FullSlots.holdUp(TableSlots.SLOTS, () -> look(works, id)).rowCount())
                 .isOne();
         assertThat(FullSlots.holdUp(TableSlots.SLOTS, () -> commit(works, id, TestWorks.PLACE)))
-                .isEqualTo(new ImportOutcome.Refused(FieldFault.of("", "movements.faults")));
+                .isEqualTo(new ImportResult.Refused(FieldFault.of("", "movements.faults")));
     }
 
     @Test
     void recordsWithoutAnAuthorisedRegionAreRefusedBeforeTheChainWould() {
         TestWorks works = new TestWorks(2, "DE");
-        RegisteringParts.Made made =
-                new RegisteringParts.Made(works.code(0), 1, "", "L1", "", TestWorks.thickness(TestWorks.GOOD));
-        assertThat(works.<RegisteringParts, RegisteringParts.Outcome>supplier(
-                        RegisteringParts.class, it -> it.register(made, PlaceInput.read("FR-IDF", ""), false)))
-                .isEqualTo(
-                        new RegisteringParts.NotRegistered(List.of(RecordProblem.REGION.fault(0, "", "FR-IDF", "DE"))));
+        PartRegistrationService.Made made =
+                new PartRegistrationService.Made(works.code(0), 1, "", "L1", "", TestWorks.thickness(TestWorks.GOOD));
+        assertThat(works.<PartRegistrationService, PartRegistrationService.Outcome>supplier(
+                        PartRegistrationService.class,
+                        partRegistrationService ->
+                                partRegistrationService.register(made, PlaceInput.read("FR-IDF", ""), false)))
+                .isEqualTo(new PartRegistrationService.NotRegistered(
+                        List.of(RecordProblem.REGION.fault(0, "", "FR-IDF", "DE"))));
 
         byte[] file = ("code,thickness [mm]\n" + works.code(0) + ",2.50\n").getBytes(StandardCharsets.UTF_8);
         String id = upload(works, file);
         assertThat(commit(works, id, Optional.empty()))
-                .isEqualTo(new ImportOutcome.Refused(FieldFault.of("", "part.region", "DE")));
-        assertThat(commit(works, id, TestWorks.PLACE)).isInstanceOf(ImportOutcome.Receipt.class);
+                .isEqualTo(new ImportResult.Refused(FieldFault.of("", "part.region", "DE")));
+        assertThat(commit(works, id, TestWorks.PLACE)).isInstanceOf(ImportResult.Receipt.class);
     }
 
     @Test
     void aSerialNumberOfAnotherRowOrOfARegisteredPartIsNoted() {
         TestWorks works = new TestWorks(4, "DE");
-        RegisteringParts.Made made =
-                new RegisteringParts.Made(works.code(0), 1, "SN-1", "", "", TestWorks.thickness(TestWorks.GOOD));
-        works.supplier(RegisteringParts.class, it -> it.register(made, TestWorks.PLACE, false));
+        PartRegistrationService.Made made =
+                new PartRegistrationService.Made(works.code(0), 1, "SN-1", "", "", TestWorks.thickness(TestWorks.GOOD));
+        works.supplier(
+                PartRegistrationService.class,
+                partRegistrationService -> partRegistrationService.register(made, TestWorks.PLACE, false));
         byte[] file = "code,S/N,thickness [mm]\n%s,SN-1,2.5\n%s,SN-2,2.5\n%s,SN-2,2.5"
                 .formatted(works.code(1), works.code(2), works.code(3))
                 .getBytes(StandardCharsets.UTF_8);
@@ -84,16 +88,20 @@ class ImportingRecordsTest {
 
     private static String upload(TestWorks works, byte[] file) {
         return works.supplier(
-                ImportingFiles.class,
-                it -> Assertions.assertDoesNotThrow(() -> it.upload(RecordImporter.KIND, file, ImportOptions.NONE)));
+                FileImportService.class,
+                fileImportService -> Assertions.assertDoesNotThrow(
+                        () -> fileImportService.upload(RecordImporter.KIND, file, ImportOptions.NONE)));
     }
 
     private static FileCheck look(TestWorks works, String id) {
         return works.supplier(
-                ImportingFiles.class, it -> ((ImportOutcome.Preview) it.look(id, FileCheck.Window.NONE)).check());
+                FileImportService.class,
+                fileImportService ->
+                        ((ImportResult.Preview) fileImportService.look(id, FileCheck.Window.NONE)).check());
     }
 
-    private static ImportOutcome commit(TestWorks works, String id, Optional<PlaceInput> where) {
-        return works.supplier(ImportingFiles.class, it -> it.commit(id, PlaceOption.of(where), 0));
+    private static ImportResult commit(TestWorks works, String id, Optional<PlaceInput> where) {
+        return works.supplier(
+                FileImportService.class, fileImportService -> fileImportService.commit(id, PlaceOption.of(where), 0));
     }
 }

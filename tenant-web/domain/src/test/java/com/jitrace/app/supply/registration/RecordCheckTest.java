@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.supply.part.PartRecord;
 import com.jitrace.app.supply.part.SomeParts;
 import com.jitrace.app.supply.registration.RecordCheck.Cell;
-import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationText;
 import java.util.HashMap;
@@ -128,7 +128,8 @@ class RecordCheckTest {
                                         "Lot",
                                         new RecordCheck.Cell("L-7", ""))));
         PartRecord record = result.record().orElseThrow();
-        assertThat(record.measured().values()).containsExactly(Map.entry("length", new Measured.Value("10.05", "mm")));
+        assertThat(record.measured().values())
+                .containsExactly(Map.entry("length", new MeasuredValues.Value("10.05", "mm")));
         assertThat(List.of(record.serial(), record.lot())).containsExactly("S-1", "L-7");
     }
 
@@ -150,7 +151,7 @@ class RecordCheckTest {
         RecordCheck.Result result = new RecordCheck(moisture, SomeParts.PRODUCT, 1)
                 .check("ABCDE/17", new RecordCheck.Typed("", "", Map.of("moisture", new Cell(typed, "%"))));
 
-        assertThat(result.record().orElseThrow().measured().value("moisture").map(Measured.Value::text))
+        assertThat(result.record().orElseThrow().measured().value("moisture").map(MeasuredValues.Value::text))
                 .isEqualTo(Optional.ofNullable(recorded));
         assertThat(result.faults().stream().map(RecordProblem::of).findFirst()).isEqualTo(Optional.ofNullable(fault));
     }

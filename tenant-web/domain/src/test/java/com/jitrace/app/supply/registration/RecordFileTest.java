@@ -8,7 +8,7 @@ import com.jitrace.app.table.BoundedWorkbook;
 import com.jitrace.app.table.SomeWorkbooks;
 import com.jitrace.app.table.Spreadsheet;
 import com.jitrace.app.table.Table;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +133,7 @@ class RecordFileTest {
     private static Optional<RecordFile> read(byte[] bytes) {
         try {
             return Optional.of(RecordFile.read(bytes));
-        } catch (UnreadableTable refused) {
+        } catch (UnreadableTableException refused) {
             return Optional.empty();
         }
     }
@@ -151,7 +151,7 @@ class RecordFileTest {
         "Colour,Colour"
     })
     void usualHeadersMeanLotAndSerialUnlessACharacteristicHasThem(String header, String meaning)
-            throws UnreadableTable {
+            throws UnreadableTableException {
         RecordFile file = RecordFile.read(("code," + header + "\nX,A1\n").getBytes(StandardCharsets.UTF_8));
         Specification withIt = new Specification(List.of(SomeParts.number(header, "1", "1", "", "", false)), List.of());
 

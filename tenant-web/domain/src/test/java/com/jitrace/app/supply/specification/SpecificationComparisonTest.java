@@ -39,7 +39,7 @@ class SpecificationComparisonTest {
 
     @Test
     void whatIsRequiredAndNotMeasuredIsMissingAndWhatIsNotRequiredIsNot() {
-        assertThat(SomeParts.shaft().compare(new Measured(Map.of())).deviations())
+        assertThat(SomeParts.shaft().compare(new MeasuredValues(Map.of())).deviations())
                 .extracting(Deviation::name, Deviation::kind)
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple("length", Kind.MISSING),
@@ -49,11 +49,11 @@ class SpecificationComparisonTest {
     @Test
     void anotherUnitIsADeviationEvenIfTheNumberFits() {
         assertThat(SomeParts.shaft()
-                        .compare(new Measured(Map.of(
+                        .compare(new MeasuredValues(Map.of(
                                 "length",
-                                new Measured.Value("10", "cm"),
+                                new MeasuredValues.Value("10", "cm"),
                                 "hardness",
-                                new Measured.Value("58", "[HRC]"))))
+                                new MeasuredValues.Value("58", "[HRC]"))))
                         .deviations())
                 .containsExactly(new Deviation("length", Kind.WRONG_UNIT, "10.0 -0.05 +0.1 mm", "10 cm"));
     }
@@ -65,11 +65,11 @@ class SpecificationComparisonTest {
                         new Characteristic("material", "", new NominalValue.Words("1.4301"), false, false),
                         SomeParts.number("length", "mm", "10", "-1", "1", false)),
                 List.of());
-        assertThat(words.compare(new Measured(Map.of(
+        assertThat(words.compare(new MeasuredValues(Map.of(
                                 "material",
-                                new Measured.Value("1.4404", ""),
+                                new MeasuredValues.Value("1.4404", ""),
                                 "length",
-                                new Measured.Value("ten", "mm"))))
+                                new MeasuredValues.Value("ten", "mm"))))
                         .deviations())
                 .extracting(Deviation::kind)
                 .containsExactly(Kind.DIFFERS, Kind.DIFFERS);
@@ -96,7 +96,7 @@ class SpecificationComparisonTest {
         assertThat(shaft.json().toString()).contains("\"nominal\":\"10.0\"");
     }
 
-    private static Measured one(String name, String text, String unit) {
-        return new Measured(Map.of(name, new Measured.Value(text, unit)));
+    private static MeasuredValues one(String name, String text, String unit) {
+        return new MeasuredValues(Map.of(name, new MeasuredValues.Value(text, unit)));
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.lot.MaterialRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.sync.projection.OwnedByOne;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -32,7 +32,7 @@ class MillionPartsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
     private static final OrganisationId MAKER =
-            APPLICATION.the(Organisations.class).prepare();
+            APPLICATION.the(OrganisationDirectory.class).prepare();
     private static final String PARTY = "b".repeat(32);
     private static final String PARTS = "7F3KQ";
     private static final String ASSEMBLIES = "8F3KQ";
@@ -45,19 +45,19 @@ class MillionPartsIT {
     private static final int ROUNDS = 7;
 
     private static final ReadModelQueries model = APPLICATION.the(ReadModelQueries.class);
-    private static WhereUsed spread;
-    private static AssemblyLinks kinship;
+    private static WhereUsedFinder spread;
+    private static AssemblyLinkFinder kinship;
 
     @BeforeAll
     static void start() {
         OwnedByOne references = new OwnedByOne(DATABASES, MAKER);
-        spread = new WhereUsed(
+        spread = new WhereUsedFinder(
                 DATABASES,
                 references,
                 model,
                 APPLICATION.the(MaterialRepository.class),
                 APPLICATION.the(PartQueries.class));
-        kinship = new AssemblyLinks(
+        kinship = new AssemblyLinkFinder(
                 DATABASES, references, APPLICATION.the(MaterialRepository.class), APPLICATION.the(PartQueries.class));
         DATABASES.of(MAKER, session -> fill(session));
         // updates the table statistics, which the server would do only some seconds after so many new rows
@@ -193,14 +193,17 @@ class MillionPartsIT {
 
     private static void walkBack() {
         // the item, its assembly and nine parts
-        walk(List.of(new Origin.Stretch(FINISHED, new Run.Span(4_711, 4_711))), kinship::parts, 1 + 1 + PARTS_EACH);
+        walk(
+                List.of(new TraceOrigin.Stretch(FINISHED, new Run.Span(4_711, 4_711))),
+                kinship::parts,
+                1 + 1 + PARTS_EACH);
     }
 
-    private static void walk(List<Origin.Stretch> from, Walk.Neighbours neighbours, int nodes) {
-        Walk walk = Walk.from(from, neighbours, Trace.NODES_MAX);
+    private static void walk(List<TraceOrigin.Stretch> from, TraceSearch.Neighbours neighbours, int nodes) {
+        TraceSearch walk = TraceSearch.from(from, neighbours, Trace.NODES_MAX);
         DATABASES.inTransaction(MAKER, () -> {
-            for (Walk.Step step : walk.steps()) {
-                Origin.Stretch items = ((Walk.Near) step.found()).items();
+            for (TraceSearch.Step step : walk.steps()) {
+                TraceOrigin.Stretch items = ((TraceSearch.Near) step.found()).items();
                 assertThat(model.state(items.ref(), items.span().first()).status())
                         .isNotEmpty();
             }
@@ -224,10 +227,10 @@ class MillionPartsIT {
         return (double) millis[ROUNDS - 1];
     }
 
-    private static Origin origin(int lot) {
-        return new Origin(
+    private static TraceOrigin origin(int lot) {
+        return new TraceOrigin(
                 "lot",
                 lotId(lot),
-                List.of(new Origin.Stretch(PARTS, new Run.Span(lot * LOT_PARTS, (lot + 1) * LOT_PARTS - 1))));
+                List.of(new TraceOrigin.Stretch(PARTS, new Run.Span(lot * LOT_PARTS, (lot + 1) * LOT_PARTS - 1))));
     }
 }

@@ -17,11 +17,11 @@ public final class Relations {
     private static final int FOUND_MAX = 10_000;
 
     private final Databases databases;
-    private final AssemblyLinks kinship;
+    private final AssemblyLinkFinder assemblyLinkFinder;
 
     public Relations(Databases databases, BatchOwnerRepository batchOwnerRepository) {
         this.databases = databases;
-        this.kinship = new AssemblyLinks(
+        this.assemblyLinkFinder = new AssemblyLinkFinder(
                 databases,
                 batchOwnerRepository,
                 TestApplication.running().the(MaterialRepository.class),
@@ -30,20 +30,22 @@ public final class Relations {
 
     /** The parts directly inside an item. */
     public Set<String> parts(String ref, int index) {
-        return names(kinship.parts(List.of(item(ref, index)), FOUND_MAX).get(0));
+        return names(
+                assemblyLinkFinder.parts(List.of(item(ref, index)), FOUND_MAX).get(0));
     }
 
     /** The items that directly contain an item. */
     public Set<String> uses(String ref, int index) {
-        return names(kinship.uses(List.of(item(ref, index)), FOUND_MAX).get(0));
+        return names(
+                assemblyLinkFinder.uses(List.of(item(ref, index)), FOUND_MAX).get(0));
     }
 
     /** Everything inside an item, at any depth. */
     public Set<String> everythingIn(String ref, int index) {
-        Walk walk = Walk.from(List.of(item(ref, index)), kinship::parts, FOUND_MAX);
+        TraceSearch walk = TraceSearch.from(List.of(item(ref, index)), assemblyLinkFinder::parts, FOUND_MAX);
         return names(walk.steps().stream()
                 .filter(step -> step.depth() > 0)
-                .map(Walk.Step::found)
+                .map(TraceSearch.Step::found)
                 .toList());
     }
 
@@ -58,21 +60,21 @@ public final class Relations {
         });
     }
 
-    private static Origin.Stretch item(String ref, int index) {
-        return new Origin.Stretch(ref, new Run.Span(index, index));
+    private static TraceOrigin.Stretch item(String ref, int index) {
+        return new TraceOrigin.Stretch(ref, new Run.Span(index, index));
     }
 
-    private static Set<String> names(List<Walk.Found> found) {
+    private static Set<String> names(List<TraceSearch.Found> found) {
         Set<String> names = new TreeSet<>();
-        for (Walk.Found one : found) {
-            if (one instanceof Walk.Near near) {
+        for (TraceSearch.Found one : found) {
+            if (one instanceof TraceSearch.Near near) {
                 for (int i = near.items().span().first();
                         i <= near.items().span().last();
                         i++) {
                     names.add(near.items().ref() + "/" + i);
                 }
             } else {
-                names.add(((Walk.Counted) one).lot());
+                names.add(((TraceSearch.Counted) one).lot());
             }
         }
         return names;

@@ -15,9 +15,9 @@ class SuppliersLotTest {
         works.register(5, 6, "L-2", TestWorks.GOOD);
         works.register(7, 9, "L-3", TestWorks.GOOD);
         works.ship(0, 9);
-        assertThat(works.admin(TracingParts.class, it -> it.find("L-2"))
+        assertThat(works.admin(TraceService.class, traceService -> traceService.find("L-2"))
                         .orElseThrow()
                         .items())
-                .containsExactly(new Origin.Stretch(works.ref, new Run.Span(3, 6)));
+                .containsExactly(new TraceOrigin.Stretch(works.ref, new Run.Span(3, 6)));
     }
 }

@@ -57,7 +57,8 @@ class ChainAvailabilityTest {
         now += ChainAvailability.LOOK_MILLIS;
         assertThatThrownBy(chainAvailability::mustBeOpen)
                 .isInstanceOfSatisfying(
-                        ChainUnavailable.class, still -> assertThat(still.why()).isEqualTo(TWO_OF_FOUR))
+                        ChainUnavailableException.class,
+                        still -> assertThat(still.why()).isEqualTo(TWO_OF_FOUR))
                 .hasMessage("2 of 4 validators can be reached, 3 are needed");
         standstill = Optional.empty();
         chainAvailability.mustBeOpen();

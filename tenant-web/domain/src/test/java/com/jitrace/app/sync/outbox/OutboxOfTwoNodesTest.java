@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.WebNode;
 import com.jitrace.app.testing.ManualClock;
 import com.jitrace.app.testing.TestApplication;
@@ -25,7 +25,7 @@ class OutboxOfTwoNodesTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
     private static final OrganisationId ORGANISATION =
-            APPLICATION.the(Organisations.class).prepare();
+            APPLICATION.the(OrganisationDirectory.class).prepare();
     private static final String PARTY = "c".repeat(32);
     private static final int ROWS = 100;
     private static final int SILENT_AFTER = 7;
@@ -114,7 +114,7 @@ class OutboxOfTwoNodesTest {
     private void decide(String auth) {
         DATABASES.inTransaction(ORGANISATION, () -> {
             keyring.partyKey(ORGANISATION, PARTY, ORGANISATION);
-            new OutboxRow(PARTY, "revoke", List.of(new Revoke(auth)), "d".repeat(32), clock.millis())
+            new OutboxMessage(PARTY, "revoke", List.of(new Revoke(auth)), "d".repeat(32), clock.millis())
                     .insert(APPLICATION.the(OutboxRepository.class));
             return true;
         });
@@ -133,8 +133,9 @@ class OutboxOfTwoNodesTest {
     private static long unsent() {
         return DATABASES.of(
                 ORGANISATION,
-                session -> session.createQuery("select count(r) from OutboxRow r where r.state = :waiting", Long.class)
-                        .setParameter("waiting", OutboxRow.State.WAITING)
+                session -> session.createQuery(
+                                "select count(r) from OutboxMessage r where r.state = :waiting", Long.class)
+                        .setParameter("waiting", OutboxMessage.State.WAITING)
                         .getSingleResult());
     }
 

@@ -3,8 +3,8 @@ package com.jitrace.app.sync.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.ProductForm;
+import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -44,9 +44,7 @@ class OutboxSenderTest {
 
     private void acceptProduct(int number) {
         ProductForm form = new ProductForm(brand.gtin(number), "Tea", "", Map.of(), List.of(), List.of(), List.of());
-        brand.as(
-                Role.BRAND_ADMIN,
-                () -> application.the(DescribingProducts.class).take(form));
+        brand.as(Role.BRAND_ADMIN, () -> application.the(ProductService.class).take(form));
     }
 
     @Test
@@ -54,8 +52,8 @@ class OutboxSenderTest {
         // the shared sender also counts what other test classes left pending
         OutboxSender fresh = new OutboxSender(
                 databases,
-                application.the(SigningBatches.class),
-                application.the(SubmittingBatches.class),
+                application.the(OutboxSigner.class),
+                application.the(BatchSubmitter.class),
                 application.the(BatchDeliveries.class),
                 application.the(WebNode.class),
                 application.clock(),
@@ -83,7 +81,7 @@ class OutboxSenderTest {
         long ofCounting = application.count(() -> {}).statements();
         assertThat(statements).hasSize(3);
         assertThat(statements.getLast() - statements.getFirst()).isEqualTo(2 * ofCounting);
-        assertThat(state()).isEqualTo(OutboxRow.State.SUBMITTED);
+        assertThat(state()).isEqualTo(OutboxMessage.State.SUBMITTED);
         application.settle();
     }
 
@@ -120,8 +118,8 @@ class OutboxSenderTest {
         application.settle();
 
         assertThat(application.the(Outbox.class).newest(brand.id(), 2))
-                .allMatch(row -> row.state() == OutboxRow.State.FINAL)
-                .map(OutboxRow::batchId)
+                .allMatch(row -> row.state() == OutboxMessage.State.FINAL)
+                .map(OutboxMessage::batchId)
                 .isEqualTo(taken.reversed());
     }
 
@@ -148,7 +146,7 @@ class OutboxSenderTest {
         roundWith(batch -> new Submission.Busy(1_000, "stopping"));
         application.clock().move(A_LONG_STOP);
         application.settle();
-        assertThat(state()).isEqualTo(OutboxRow.State.FINAL);
+        assertThat(state()).isEqualTo(OutboxMessage.State.FINAL);
     }
 
     @Test
@@ -175,7 +173,7 @@ class OutboxSenderTest {
             return chain.submit(batch);
         });
         roundOver.complete(true);
-        assertThat(state()).isEqualTo(OutboxRow.State.FINAL);
+        assertThat(state()).isEqualTo(OutboxMessage.State.FINAL);
         brand.product("Another, so that nothing waits for the next test");
     }
 
@@ -185,7 +183,7 @@ class OutboxSenderTest {
         changeNewest("state = 'SUBMITTED'");
         application.clock().move(A_LONG_STOP);
         application.settle();
-        assertThat(state()).isEqualTo(OutboxRow.State.FINAL);
+        assertThat(state()).isEqualTo(OutboxMessage.State.FINAL);
     }
 
     /** One round on the test's chain, in which this happens in place of a submission. */
@@ -209,12 +207,12 @@ class OutboxSenderTest {
                         .update(session));
     }
 
-    private OutboxRow.State state() {
+    private OutboxMessage.State state() {
         return databases.of(brand.id(), OutboxSenderTest::newest).state();
     }
 
-    private static OutboxRow newest(Session session) {
-        return session.createQuery("from OutboxRow r order by r.id desc", OutboxRow.class)
+    private static OutboxMessage newest(Session session) {
+        return session.createQuery("from OutboxMessage r order by r.id desc", OutboxMessage.class)
                 .setMaxResults(1)
                 .getSingleResult();
     }

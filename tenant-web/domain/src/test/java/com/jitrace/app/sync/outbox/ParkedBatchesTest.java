@@ -2,13 +2,13 @@ package com.jitrace.app.sync.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.PackGoods;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.ReturnGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -46,7 +46,7 @@ class ParkedBatchesTest {
 
     private final TestChannel wine = TestChannel.of("Parked");
     private final Databases databases = APPLICATION.the(Databases.class);
-    private final RecordingMovements movements = APPLICATION.the(RecordingMovements.class);
+    private final MovementService movementService = APPLICATION.the(MovementService.class);
 
     @Test
     void aReturnWaitsForItsParkedSaleAndOtherGoodsPass() throws SQLException {
@@ -56,7 +56,7 @@ class ParkedBatchesTest {
                         new SellGoods(wine.items(0, 0), new PlaceInput("DE-HH", "Hamburg")),
                         new ReturnGoods(wine.items(0, 0), Optional.empty()),
                         new ReceiveGoods(wine.items(1, 1), Optional.empty()))
-                .map(command -> ((Recorded.Waiting) wine.asShop(() -> movements.record(command)))
+                .map(command -> ((RecordingResult.Waiting) wine.asShop(() -> movementService.record(command)))
                         .outboxIds()
                         .getFirst())
                 .toList();
@@ -78,13 +78,13 @@ class ParkedBatchesTest {
 
     @Test
     void aBatchDependsOnThoseAboutItsGoodsAndOnThoseThatCreateWhatItNames() {
-        TestChannel.certified(wine.asBrand(() -> movements.record(
+        TestChannel.certified(wine.asBrand(() -> movementService.record(
                 new PackGoods(wine.items(0, 5), Optional.empty(), Optional.empty(), Optional.empty()))));
         String unit = databases
                 .read(wine.brand().id(), Sql.of("SELECT MAX(unit) FROM rm_run WHERE ref = ?", wine.ref())::texts)
                 .getFirst();
-        Footprint shipment = footprint(new Ship(Goods.unit(unit), ID, Optional.empty(), NO_DETAILS));
-        Footprint recallOfLot = footprint(new Recall(new Scope.OfLot(ID), Optional.empty(), Optional.empty()));
+        StatementFootprint shipment = footprint(new Ship(Goods.unit(unit), ID, Optional.empty(), NO_DETAILS));
+        StatementFootprint recallOfLot = footprint(new Recall(new Scope.OfLot(ID), Optional.empty(), Optional.empty()));
 
         assertThat(shipmentOf(5).dependsOn(shipment)).isTrue();
         assertThat(shipmentOf(6).dependsOn(shipment)).isFalse();
@@ -109,7 +109,9 @@ class ParkedBatchesTest {
         List<Runnable> hanging = new ArrayList<>();
 
         assertThat(parked.deliver(destination, delivery, hanging::add)).isFalse();
-        parked.park(batch, new Footprint(APPLICATION.the(ItemQueries.class), APPLICATION.the(UnitRepository.class)));
+        parked.park(
+                batch,
+                new StatementFootprint(APPLICATION.the(ItemQueries.class), APPLICATION.the(UnitRepository.class)));
         parked.retry(hanging::add);
         assertThat(parked.count()).isOne();
 
@@ -120,14 +122,14 @@ class ParkedBatchesTest {
         assertThat(hanging).isEmpty();
     }
 
-    private Footprint shipmentOf(int item) {
+    private StatementFootprint shipmentOf(int item) {
         return footprint(new Ship(Goods.items(wine.ref(), Ranges.of(item, item)), ID, Optional.empty(), NO_DETAILS));
     }
 
-    private Footprint footprint(Statement statement) {
+    private StatementFootprint footprint(Statement statement) {
         return databases.readOnly(
                 wine.brand().id(),
-                () -> Footprint.of(
+                () -> StatementFootprint.of(
                         APPLICATION.the(ItemQueries.class), APPLICATION.the(UnitRepository.class), List.of(statement)));
     }
 

@@ -71,7 +71,7 @@ class SharedBatchesTest {
         long back = decide(new Return(goods(1), details()));
         application.settle();
 
-        assertThat(outbox.find(shop, back).orElseThrow().state()).isEqualTo(OutboxRow.State.FINAL);
+        assertThat(outbox.find(shop, back).orElseThrow().state()).isEqualTo(OutboxMessage.State.FINAL);
         assertThat(sold()).isEmpty();
     }
 
@@ -140,7 +140,7 @@ class SharedBatchesTest {
     private long decide(Statement statement) {
         String party = channel.shop().party(channel.brand());
         return databases.inTransaction(shop, () -> {
-            OutboxRow row = new OutboxRow(
+            OutboxMessage row = new OutboxMessage(
                     party,
                     statement.type(),
                     List.of(statement),

@@ -1,6 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.key.KeyRepository;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -18,29 +18,29 @@ final class TestSenders {
     static OutboxSender on(ChainGateway chain, Clock clock, WebNode node) {
         TestApplication application = TestApplication.running();
         Databases databases = application.the(Databases.class);
-        SigningBatches signing = new SigningBatches(
+        OutboxSigner outboxSigner = new OutboxSigner(
                 application.the(Keyring.class),
                 chain,
                 clock,
                 new SecureRandom(),
-                application.the(HeldDecisions.class),
+                application.the(HeldDecisionService.class),
                 TestApplication.running().the(KeyRepository.class),
                 TestApplication.running().the(OutboxRepository.class));
-        SettlingBatches settling = new SettlingBatches(
+        BatchSettler batchSettler = new BatchSettler(
                 databases,
-                signing,
-                application.the(Events.class),
+                outboxSigner,
+                application.the(EventPublisher.class),
                 application.the(ReadModelQueries.class),
                 clock,
                 TestApplication.running().the(OutboxRepository.class));
         return new OutboxSender(
                 databases,
-                signing,
-                new SubmittingBatches(
+                outboxSigner,
+                new BatchSubmitter(
                         databases,
                         chain,
                         application.the(BatchDeliveries.class),
-                        settling,
+                        batchSettler,
                         TestApplication.running().the(OutboxRepository.class)),
                 application.the(BatchDeliveries.class),
                 node,

@@ -2,8 +2,8 @@ package com.jitrace.app.sync.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.ProductForm;
+import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -100,7 +100,7 @@ class BrokenDatabaseTest {
             ProductForm form = new ProductForm(brand.gtin(item), "Tea", "", Map.of(), List.of(), List.of(), List.of());
             brand.as(
                     Role.BRAND_ADMIN,
-                    () -> application.the(DescribingProducts.class).take(form));
+                    () -> application.the(ProductService.class).take(form));
             application.the(OutboxSender.class).round(brand.id());
         }
         application.certify();

@@ -3,8 +3,8 @@ package com.jitrace.app.sync.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.supply.trace.Relations;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.BlockPart;
@@ -59,12 +59,12 @@ class CatenaVehiclesIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
     private static final OrganisationId ORGANISATION =
-            APPLICATION.the(Organisations.class).prepare();
+            APPLICATION.the(OrganisationDirectory.class).prepare();
     private static final String MAKER = "b".repeat(32);
     private static final String PRODUCT = "e".repeat(32);
     private static final String REF = "7F3KQ";
     private static final String HASH = "1".repeat(64);
-    private static final Visibility SLICE = new Visibility(Set.of(MAKER), Set.of(MAKER), Set.of());
+    private static final ChainVisibility SLICE = new ChainVisibility(Set.of(MAKER), Set.of(MAKER), Set.of());
 
     private final List<CertifiedBlock> chain = new ArrayList<>();
     private final Map<String, Integer> items = new LinkedHashMap<>();

@@ -3,8 +3,8 @@ package com.jitrace.app.sync.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.CountedStock;
 import com.jitrace.app.sync.readmodel.ItemEvent;
@@ -52,7 +52,7 @@ class PartsProjectionTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
     private static final OrganisationId ORGANISATION =
-            APPLICATION.the(Organisations.class).prepare();
+            APPLICATION.the(OrganisationDirectory.class).prepare();
     private static final String MAKER = "b".repeat(32);
     private static final String SUPPLIER = "c".repeat(32);
     private static final String OTHER_SUPPLIER = "d".repeat(32);
@@ -64,10 +64,13 @@ class PartsProjectionTest {
     private static final String CARS = "8F3KQ";
     private static final String HASH = "1".repeat(64);
     private static final Details NOTHING = Details.none();
-    private static final Visibility OF_THE_MAKER = new Visibility(Set.of(MAKER), Set.of(MAKER), Set.of(SUPPLIER));
-    private static final Visibility OF_THE_SUPPLIER = new Visibility(Set.of(SUPPLIER), Set.of(MAKER), Set.of());
-    private static final Visibility OF_THE_OTHER = new Visibility(Set.of(OTHER_SUPPLIER), Set.of(MAKER), Set.of());
-    private static final Visibility OF_THE_GARAGE = new Visibility(Set.of(GARAGE), Set.of(MAKER), Set.of());
+    private static final ChainVisibility OF_THE_MAKER =
+            new ChainVisibility(Set.of(MAKER), Set.of(MAKER), Set.of(SUPPLIER));
+    private static final ChainVisibility OF_THE_SUPPLIER =
+            new ChainVisibility(Set.of(SUPPLIER), Set.of(MAKER), Set.of());
+    private static final ChainVisibility OF_THE_OTHER =
+            new ChainVisibility(Set.of(OTHER_SUPPLIER), Set.of(MAKER), Set.of());
+    private static final ChainVisibility OF_THE_GARAGE = new ChainVisibility(Set.of(GARAGE), Set.of(MAKER), Set.of());
 
     private static final ReadModelQueries model = APPLICATION.the(ReadModelQueries.class);
 
@@ -183,7 +186,7 @@ class PartsProjectionTest {
         block(MAKER, new Disassemble(car(1), parts("1-2", 3), NOTHING));
         block(MAKER, stock(Stock.Flow.OUT, 5, ""));
         block(MAKER, new Ship(items(CARS, "1"), GARAGE, NOTHING));
-        for (Visibility slice : List.of(OF_THE_MAKER, OF_THE_SUPPLIER, OF_THE_GARAGE)) {
+        for (ChainVisibility slice : List.of(OF_THE_MAKER, OF_THE_SUPPLIER, OF_THE_GARAGE)) {
             again(slice);
             String digest = DATABASES.inTransaction(ORGANISATION, APPLICATION.the(ProjectionRepository.class)::digest);
             TestReadModels.empty(ORGANISATION);
@@ -195,7 +198,7 @@ class PartsProjectionTest {
         }
     }
 
-    private void again(Visibility slice) {
+    private void again(ChainVisibility slice) {
         TestReadModels.empty(ORGANISATION);
         project(slice);
     }
@@ -230,7 +233,7 @@ class PartsProjectionTest {
         leaves += bytes.size();
     }
 
-    private void project(Visibility slice) {
+    private void project(ChainVisibility slice) {
         chain.forEach(block -> DATABASES.of(ORGANISATION, session -> {
             APPLICATION
                     .the(BlockWriter.Factory.class)

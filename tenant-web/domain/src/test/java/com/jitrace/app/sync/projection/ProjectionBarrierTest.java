@@ -69,16 +69,16 @@ class ProjectionBarrierTest {
         OrganisationId brand = TestOrganisation.brand(application, "Two nodes").id();
         long head = application.the(ChainGateway.class).head().height();
         barrier.routed(head - 1, Map.of());
-        AwaitingProjection second = new AwaitingProjection(
+        ProjectionWaiter projectionWaiter = new ProjectionWaiter(
                 barrier,
                 new SlowNode(head - 1, head).gateway(),
                 () -> false,
                 application.the(Databases.class),
                 TestApplication.running().the(BatchOwnerRepository.class));
 
-        assertThat(second.finalHeight()).isEqualTo(head);
+        assertThat(projectionWaiter.finalHeight()).isEqualTo(head);
         assertThat(application
-                        .count(() -> application.the(AwaitingProjection.class).await(brand))
+                        .count(() -> application.the(ProjectionWaiter.class).await(brand))
                         .statements())
                 .isEqualTo(application.count(() -> {}).statements());
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.ItemEvent;
@@ -54,7 +54,7 @@ class ProjectionTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
     private static final OrganisationId ORGANISATION =
-            APPLICATION.the(Organisations.class).prepare();
+            APPLICATION.the(OrganisationDirectory.class).prepare();
     private static final String BRAND = "b".repeat(32);
     private static final String SHOP = "c".repeat(32);
     private static final String CARRIER = "d".repeat(32);
@@ -63,9 +63,10 @@ class ProjectionTest {
     private static final String REF = "7F3KQ";
     private static final String HASH = "1".repeat(64);
     private static final Details LYON = Details.none().withPlace(Place.of("FR-ARA"));
-    private static final Visibility OF_THE_BRAND = new Visibility(Set.of(BRAND), Set.of(BRAND), Set.of(SHOP));
-    private static final Visibility OF_THE_SHOP = new Visibility(Set.of(SHOP), Set.of(BRAND), Set.of());
-    private static final Visibility OF_A_STRANGER = new Visibility(Set.of("9".repeat(32)), Set.of(), Set.of());
+    private static final ChainVisibility OF_THE_BRAND = new ChainVisibility(Set.of(BRAND), Set.of(BRAND), Set.of(SHOP));
+    private static final ChainVisibility OF_THE_SHOP = new ChainVisibility(Set.of(SHOP), Set.of(BRAND), Set.of());
+    private static final ChainVisibility OF_A_STRANGER =
+            new ChainVisibility(Set.of("9".repeat(32)), Set.of(), Set.of());
 
     private static final ReadModelQueries model = APPLICATION.the(ReadModelQueries.class);
 
@@ -223,11 +224,11 @@ class ProjectionTest {
         return batch;
     }
 
-    private void project(Visibility slice) {
+    private void project(ChainVisibility slice) {
         chain.forEach(block -> write(slice, block));
     }
 
-    private static void write(Visibility slice, CertifiedBlock block) {
+    private static void write(ChainVisibility slice, CertifiedBlock block) {
         DATABASES.inTransaction(ORGANISATION, () -> {
             APPLICATION
                     .the(BlockWriter.Factory.class)

@@ -3,8 +3,8 @@ package com.jitrace.app.sync.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -46,7 +46,7 @@ class ScatteredItemsTest {
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
     private static final ReadModelQueries MODEL = APPLICATION.the(ReadModelQueries.class);
     private static final OrganisationId ORGANISATION =
-            APPLICATION.the(Organisations.class).prepare();
+            APPLICATION.the(OrganisationDirectory.class).prepare();
     private static final String BRAND = "b".repeat(32);
     private static final String STRANGER = "9".repeat(32);
     private static final String PRODUCT = "e".repeat(32);
@@ -65,7 +65,7 @@ class ScatteredItemsTest {
 
     @Test
     void eachSecondItemIsSoldWithFewStatements() {
-        Visibility seller = new Visibility(Set.of(BRAND), Set.of(BRAND), Set.of());
+        ChainVisibility seller = new ChainVisibility(Set.of(BRAND), Set.of(BRAND), Set.of());
         assertThat(statementsOfTheSale(seller)).isLessThan(STATEMENTS_MAX);
         List<Run> runs = runs();
         assertThat(runs).hasSize(2 * SOLD);
@@ -79,7 +79,7 @@ class ScatteredItemsTest {
 
     @Test
     void salesOfManyProductsNeedNoMoreStatementsThanThoseOfTwo() {
-        Visibility seller = new Visibility(Set.of(BRAND), Set.of(BRAND), Set.of());
+        ChainVisibility seller = new ChainVisibility(Set.of(BRAND), Set.of(BRAND), Set.of());
         List<String> refs =
                 IntStream.range(10, 40).mapToObj(number -> "MAN" + number).toList();
         write(seller, new Product(PRODUCT, Optional.empty(), Optional.empty(), HASH));
@@ -106,7 +106,7 @@ class ScatteredItemsTest {
 
     @Test
     void anOrganisationThatMayNotSeeTheItemsHasNearlyNoWork() {
-        assertThat(statementsOfTheSale(new Visibility(Set.of(STRANGER), Set.of(), Set.of())))
+        assertThat(statementsOfTheSale(new ChainVisibility(Set.of(STRANGER), Set.of(), Set.of())))
                 .isLessThan(10);
         assertThat(runs()).isEmpty();
     }
@@ -178,7 +178,7 @@ class ScatteredItemsTest {
         return DATABASES.inTransaction(ORGANISATION, () -> MODEL.runs(REF));
     }
 
-    private long statementsOfTheSale(Visibility slice) {
+    private long statementsOfTheSale(ChainVisibility slice) {
         write(slice, new Product(PRODUCT, Optional.empty(), Optional.empty(), HASH));
         write(slice, new Issue(REF, BRAND, 2 * SOLD, "8".repeat(32), PRODUCT, HASH));
         write(slice, new Release(Goods.items(REF, Ranges.of(0, 2 * SOLD - 1)), Optional.empty(), Details.none()));
@@ -190,7 +190,7 @@ class ScatteredItemsTest {
     }
 
     /** Writes a block with one statement; returns the number of SQL statements. */
-    private long write(Visibility slice, Statement statement) {
+    private long write(ChainVisibility slice, Statement statement) {
         height++;
         SignedBatch batch = new BatchSigner(HASH, BRAND, BRAND, SecretKey.ofSeed(new byte[32]))
                 .sign(String.format("%032x", height), 1_000, List.of(statement));

@@ -3,8 +3,8 @@ package com.jitrace.app.sync.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.BatchQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class SumWriterTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final OrganisationId ORGANISATION =
-            APPLICATION.the(Organisations.class).prepare();
+            APPLICATION.the(OrganisationDirectory.class).prepare();
     private static final String SHOP = "c".repeat(32);
     private static final long DAY_MILLIS = 86_400_000;
     private static final ItemState IN_STOCK =

@@ -2,12 +2,12 @@ package com.jitrace.app.sync.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.OutboxSender;
-import com.jitrace.app.sync.readmodel.Cursor;
+import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -67,7 +67,7 @@ class WorkWhereItIsDueTest {
 
     private long statementsToProjectTheSaleOf(int item) {
         channel.asShop(() -> application
-                .the(RecordingMovements.class)
+                .the(MovementService.class)
                 .record(new SellGoods(channel.items(item, item), TestChannel.HAMBURG)));
         application.the(OutboxSender.class).round(channel.shop().id());
         application.certify();
@@ -84,7 +84,7 @@ class WorkWhereItIsDueTest {
         return cursor(organisation).height();
     }
 
-    private Cursor cursor(OrganisationId organisation) {
+    private ReadModelCursor cursor(OrganisationId organisation) {
         return databases.inTransaction(organisation, application.the(ReadModelQueries.class)::cursor);
     }
 }

@@ -3,8 +3,8 @@ package com.jitrace.app.sync.readmodel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.tenancy.TestReadModels;
 import com.jitrace.app.testing.TestApplication;
@@ -33,7 +33,7 @@ class RunRepositoryTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final ReadModelQueries MODEL = APPLICATION.the(ReadModelQueries.class);
     private static final OrganisationId ORGANISATION =
-            APPLICATION.the(Organisations.class).prepare();
+            APPLICATION.the(OrganisationDirectory.class).prepare();
     private static final String REF = "R0WS1";
     private static final int ITEMS = 5 * StoredRun.GROUP_ITEMS + 7;
     private static final Run.Span ALL = new Run.Span(0, ITEMS - 1);

@@ -1,7 +1,7 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.ApiKeys;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.ApiKeyIssuer;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -17,15 +17,15 @@ import java.util.random.RandomGenerator;
 /** Opens the demo's accounts and API keys, lists them in the demo's file, and lets work run in their names. */
 @ApplicationScoped
 class DemoAccounts {
-    private final Accounts accounts;
-    private final ApiKeys apiKeys;
+    private final AccountService accountService;
+    private final ApiKeyIssuer apiKeyIssuer;
     private final CurrentUser user;
     private final RandomGenerator random;
 
     @Inject
-    DemoAccounts(Accounts accounts, ApiKeys apiKeys, CurrentUser user, RandomGenerator random) {
-        this.accounts = accounts;
-        this.apiKeys = apiKeys;
+    DemoAccounts(AccountService accountService, ApiKeyIssuer apiKeyIssuer, CurrentUser user, RandomGenerator random) {
+        this.accountService = accountService;
+        this.apiKeyIssuer = apiKeyIssuer;
         this.user = user;
         this.random = random;
     }
@@ -38,10 +38,10 @@ class DemoAccounts {
             demo.signIns.add(new DemoFile.SignIn(
                     role, login, Base64.getUrlEncoder().withoutPadding().encodeToString(secret)));
             demo.write();
-        } else if (accounts.byLogin(login).isPresent()) {
+        } else if (accountService.byLogin(login).isPresent()) {
             return;
         }
-        accounts.open(
+        accountService.open(
                 organisation,
                 login,
                 "Demo " + role,
@@ -52,14 +52,15 @@ class DemoAccounts {
     void issueKeys(DemoFile demo) {
         for (DemoFile.SignIn signIn : demo.signIns) {
             if (demo.keys.stream().noneMatch(key -> key.role().equals(signIn.role()))
-                    && accounts.byLogin(signIn.user()).isPresent()) {
-                demo.keys.add(new DemoFile.Key(signIn.role(), apiKeys.issue(signIn.user(), "demo", DemoSeeding.VALID)));
+                    && accountService.byLogin(signIn.user()).isPresent()) {
+                demo.keys.add(
+                        new DemoFile.Key(signIn.role(), apiKeyIssuer.issue(signIn.user(), "demo", DemoSeeding.VALID)));
             }
         }
     }
 
     <T> T as(String login, Supplier<T> work) {
-        SignedIn actor = accounts.byLogin(login).orElseThrow();
+        SignedIn actor = accountService.byLogin(login).orElseThrow();
         user.actAs(actor, WorkOrigin.ACCEPTED_JOB);
         return work.get();
     }

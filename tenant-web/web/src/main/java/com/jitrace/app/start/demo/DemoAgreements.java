@@ -1,6 +1,6 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.governance.tier.Preset;
+import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,7 +24,7 @@ class DemoAgreements {
     /** Returns the party to which the maker ships. */
     String agree(DemoTier maker, DemoTier customer, DemoJourney.ChainWait done) {
         OrganisationId buyer = customer.brand().id();
-        String party = admission.admit(customer.login(), buyer, maker.brand().id(), Preset.SUPPLIER, done);
+        String party = admission.admit(customer.login(), buyer, maker.brand().id(), AuthorisationPreset.SUPPLIER, done);
         accounts.as(customer.login(), () -> {
             makers.buy(customer.brand(), party, maker.product(), customer.product(), done);
             return true;

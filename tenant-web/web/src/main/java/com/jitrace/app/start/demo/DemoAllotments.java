@@ -1,7 +1,7 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.governance.Authorising;
-import com.jitrace.app.supply.part.Allotting;
+import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.supply.part.AllotmentService;
 import com.jitrace.chain.entry.Act;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -15,27 +15,28 @@ import java.util.Set;
 class DemoAllotments {
     static final long ALLOTTED_CODES = 1_000;
 
-    private final Authorising authorising;
-    private final Allotting allotting;
+    private final AuthorisationService authorisationService;
+    private final AllotmentService allotmentService;
     private final Clock clock;
 
     @Inject
-    DemoAllotments(Authorising authorising, Allotting allotting, Clock clock) {
-        this.authorising = authorising;
-        this.allotting = allotting;
+    DemoAllotments(AuthorisationService authorisationService, AllotmentService allotmentService, Clock clock) {
+        this.authorisationService = authorisationService;
+        this.allotmentService = allotmentService;
         this.clock = clock;
     }
 
     void grant(DemoJourney.Cast cast, String supplier, DemoDesign.Products products, DemoJourney.ChainWait done) {
-        done.untilFinal(cast.brand(), authorising.authorise(supplier, scope(products)));
+        done.untilFinal(cast.brand(), authorisationService.authorise(supplier, scope(products)));
         for (String part : List.of(products.bottle(), products.cork())) {
-            done.until(() -> allotting.grant(supplier, part, ALLOTTED_CODES) instanceof Allotting.Granted);
+            done.until(
+                    () -> allotmentService.grant(supplier, part, ALLOTTED_CODES) instanceof AllotmentService.Granted);
         }
     }
 
-    private Authorising.Scope scope(DemoDesign.Products products) {
+    private AuthorisationService.Scope scope(DemoDesign.Products products) {
         long now = clock.millis();
-        return new Authorising.Scope(
+        return new AuthorisationService.Scope(
                 Set.of(Act.COMMISSION, Act.SHIP),
                 Set.of(products.bottle(), products.cork()),
                 Set.of("DE"),

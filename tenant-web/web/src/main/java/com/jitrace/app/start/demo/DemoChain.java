@@ -2,7 +2,7 @@ package com.jitrace.app.start.demo;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.chain.gateway.ChainGateway;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -41,12 +41,12 @@ class DemoChain implements DemoJourney.ChainWait {
     }
 
     private boolean isFinal(OrganisationId organisation, long row) {
-        OutboxRow stored = outbox.find(organisation, row).orElseThrow();
-        if (stored.state() == OutboxRow.State.REFUSED) {
+        OutboxMessage stored = outbox.find(organisation, row).orElseThrow();
+        if (stored.state() == OutboxMessage.State.REFUSED) {
             throw new IllegalStateException(
                     "the chain refused " + stored.subject() + ": " + stored.reason() + " " + stored.detail());
         }
-        return stored.state() == OutboxRow.State.FINAL;
+        return stored.state() == OutboxMessage.State.FINAL;
     }
 
     @Override

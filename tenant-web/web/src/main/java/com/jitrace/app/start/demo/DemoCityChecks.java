@@ -1,10 +1,10 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.consumer.scananalysis.Addition;
-import com.jitrace.app.consumer.scananalysis.Check;
-import com.jitrace.app.consumer.scananalysis.Source;
-import com.jitrace.app.consumer.scananalysis.StoringChecks;
-import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.scananalysis.CheckIncrement;
+import com.jitrace.app.consumer.scananalysis.CheckWriter;
+import com.jitrace.app.consumer.scananalysis.CountedCheck;
+import com.jitrace.app.consumer.scananalysis.SourceNetwork;
+import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,20 +25,20 @@ class DemoCityChecks {
     private static final int DIVERTED = 40;
     private static final int DAYS = 21;
 
-    private final Verifying verifying;
-    private final StoringChecks storing;
+    private final VerdictService verdictService;
+    private final CheckWriter checkWriter;
     private final Clock clock;
 
     @Inject
-    DemoCityChecks(Verifying verifying, StoringChecks storing, Clock clock) {
-        this.verifying = verifying;
-        this.storing = storing;
+    DemoCityChecks(VerdictService verdictService, CheckWriter checkWriter, Clock clock) {
+        this.verdictService = verdictService;
+        this.checkWriter = checkWriter;
         this.clock = clock;
     }
 
     /** @param codes those of the distillery's batch */
     void store(OrganisationId brand, List<String> codes) {
-        List<Check> checks = new ArrayList<>();
+        List<CountedCheck> checks = new ArrayList<>();
         for (DemoDealer dealer : DemoDealer.ALL) {
             for (int i = 0; i < AT_HOME; i++) {
                 checks.add(check(codes, dealer.firstBottle() + i, dealer.city()));
@@ -50,19 +50,19 @@ class DemoCityChecks {
         for (int i = 0; i < GIFT_CITIES.size(); i++) {
             checks.add(check(codes, DemoDealer.ZHENGZHOU.firstBottle() + AT_HOME + i, GIFT_CITIES.get(i)));
         }
-        checks.sort(Comparator.comparingLong(Check::epochDay));
-        storing.store(brand, checks);
+        checks.sort(Comparator.comparingLong(CountedCheck::epochDay));
+        checkWriter.store(brand, checks);
     }
 
     /** Each check comes from a network of its own. */
-    private Check check(List<String> codes, int bottle, String city) {
+    private CountedCheck check(List<String> codes, int bottle, String city) {
         CheckLocation location = CheckLocation.located(List.of(city));
-        return new Check(
-                verifying.look(codes.get(bottle)).checked().orElseThrow(),
+        return new CountedCheck(
+                verdictService.look(codes.get(bottle)).checked().orElseThrow(),
                 Duration.ofMillis(clock.millis()).toDays() - bottle % DAYS,
-                new Addition.Reader(location.region()),
+                new CheckIncrement.Reader(location.region()),
                 "",
-                Source.of("2001:db8:" + Integer.toHexString(bottle) + "::1"),
+                SourceNetwork.of("2001:db8:" + Integer.toHexString(bottle) + "::1"),
                 location);
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.governance.tier.WorkingForBrands;
-import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.governance.tier.PartnershipOfferService;
+import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.supply.consent.SupplyConsent;
 import com.jitrace.app.supply.consent.SupplyConsentService;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -12,30 +12,33 @@ import java.util.Optional;
 @ApplicationScoped
 class DemoConsents {
     private final DemoAccounts accounts;
-    private final WorkingForBrands working;
+    private final PartnershipOfferService partnershipOfferService;
     private final SupplyConsentService consents;
-    private final TwoPersons twoPersons;
+    private final ApprovalService approvalService;
 
     @Inject
     DemoConsents(
-            DemoAccounts accounts, WorkingForBrands working, SupplyConsentService consents, TwoPersons twoPersons) {
+            DemoAccounts accounts,
+            PartnershipOfferService partnershipOfferService,
+            SupplyConsentService consents,
+            ApprovalService approvalService) {
         this.accounts = accounts;
-        this.working = working;
+        this.partnershipOfferService = partnershipOfferService;
         this.consents = consents;
-        this.twoPersons = twoPersons;
+        this.approvalService = approvalService;
     }
 
     /** @param party the maker's at its customer, which has approved the product */
     void give(DemoTier maker, String party, DemoJourney.ChainWait done) {
         SupplyConsentService.Outcome outcome = accounts.as(maker.login(), () -> {
-            working.accept(party);
+            partnershipOfferService.accept(party);
             done.until(() -> find(party).isPresent());
             return consents.askToAllow(find(party).orElseThrow());
         });
         if (outcome instanceof SupplyConsentService.Asked asked) {
-            TwoPersons.Decision decision =
-                    accounts.as(maker.login().replace("@", "-2@"), () -> twoPersons.decide(asked.approval(), true));
-            if (!(decision instanceof TwoPersons.Decided)) {
+            ApprovalService.Decision decision = accounts.as(
+                    maker.login().replace("@", "-2@"), () -> approvalService.decide(asked.approval(), true));
+            if (!(decision instanceof ApprovalService.Decided)) {
                 throw new IllegalStateException("the demo's supply was not allowed: " + decision);
             }
         }

@@ -1,6 +1,6 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -24,8 +24,8 @@ class DemoDeliveries {
     void supply(DemoTier maker, DemoTier customer, List<String> builtIn, DemoJourney.ChainWait done) {
         String addressee = agreements.agree(maker, customer, done);
         // the projection of its authorisation into the maker's database takes a moment
-        done.until(() ->
-                accounts.as(maker.login(), () -> goods.supply(maker.codes(), addressee)) instanceof Recorded.Waiting);
+        done.until(() -> accounts.as(maker.login(), () -> goods.supply(maker.codes(), addressee))
+                instanceof RecordingResult.Waiting);
         done.until(() -> accounts.as(maker.login(), goods::hasShipped));
         accounts.as(customer.login(), () -> {
             done.until(forwarder::carry);

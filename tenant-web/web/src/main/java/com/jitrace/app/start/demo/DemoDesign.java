@@ -1,12 +1,12 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.supply.assembly.Bill;
-import com.jitrace.app.supply.assembly.DesigningProducts;
-import com.jitrace.app.supply.part.Specifying;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.assembly.BillOfMaterialService;
+import com.jitrace.app.supply.part.SpecificationService;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
@@ -26,48 +26,49 @@ public class DemoDesign {
     /** Ids of the products. */
     record Products(String bottle, String cork, String magnum) {}
 
-    private final DescribingProducts describing;
-    private final Catalogue catalogue;
-    private final Specifying specifying;
-    private final DesigningProducts designing;
+    private final ProductService productService;
+    private final ProductCatalogue productCatalogue;
+    private final SpecificationService specificationService;
+    private final BillOfMaterialService billOfMaterialService;
     private final DemoAllotments allotments;
 
     @Inject
     DemoDesign(
-            DescribingProducts describing,
-            Catalogue catalogue,
-            Specifying specifying,
-            DesigningProducts designing,
+            ProductService productService,
+            ProductCatalogue productCatalogue,
+            SpecificationService specificationService,
+            BillOfMaterialService billOfMaterialService,
             DemoAllotments allotments) {
-        this.describing = describing;
-        this.catalogue = catalogue;
-        this.specifying = specifying;
-        this.designing = designing;
+        this.productService = productService;
+        this.productCatalogue = productCatalogue;
+        this.specificationService = specificationService;
+        this.billOfMaterialService = billOfMaterialService;
         this.allotments = allotments;
     }
 
     /** @param supplier the party that makes bottles and corks */
     Products draw(DemoJourney.Cast cast, String supplier, DemoJourney.ChainWait done) {
-        if (describing.take(DemoJourney.csv("cellar.csv")) instanceof DescribingProducts.Described described
+        if (productService.take(DemoJourney.csv("cellar.csv")) instanceof ProductService.Described described
                 && described.outboxId() > 0) {
             done.untilFinal(cast.brand(), described.outboxId());
         }
         Products products = new Products(id(cast, BOTTLE_GTIN), id(cast, CORK_GTIN), id(cast, MAGNUM_GTIN));
-        specifying.specify(products.bottle(), Tracing.PIECE, new Specification(List.of(), List.of()));
-        specifying.specify(products.cork(), Tracing.PIECE, new Specification(List.of(length()), List.of()));
+        specificationService.specify(products.bottle(), TracingMode.PIECE, new Specification(List.of(), List.of()));
+        specificationService.specify(
+                products.cork(), TracingMode.PIECE, new Specification(List.of(length()), List.of()));
         allotments.grant(cast, supplier, products, done);
-        if (designing.find(products.magnum()).map(Bill::version).orElse(0) == 0) {
-            designing.save(
+        if (billOfMaterialService.find(products.magnum()).map(Bill::version).orElse(0) == 0) {
+            billOfMaterialService.save(
                     products.magnum(),
                     List.of(
-                            new Bill.Line(products.bottle(), 1, Tracing.PIECE, true),
-                            new Bill.Line(products.cork(), 1, Tracing.PIECE, true)));
+                            new Bill.Line(products.bottle(), 1, TracingMode.PIECE, true),
+                            new Bill.Line(products.cork(), 1, TracingMode.PIECE, true)));
         }
         return products;
     }
 
     private String id(DemoJourney.Cast cast, String gtin) {
-        return catalogue.all(cast.brand()).stream()
+        return productCatalogue.all(cast.brand()).stream()
                 .filter(product -> product.gtin().equals(gtin))
                 .map(Product::id)
                 .findFirst()

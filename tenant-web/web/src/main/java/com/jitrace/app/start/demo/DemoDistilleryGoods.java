@@ -1,12 +1,12 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.goods.code.OrderingCodes;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.organisation.site.ManagingSites;
+import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,35 +18,36 @@ class DemoDistilleryGoods {
     private static final Optional<PlaceInput> DISTILLERY = Optional.of(new PlaceInput("CN-SC", "宜宾市"));
 
     private final DemoMakers makers;
-    private final OrderingCodes ordering;
-    private final RecordingMovements movements;
+    private final CodeOrderService codeOrderService;
+    private final MovementService movementService;
     private final DemoSilentPartner silent;
-    private final ManagingSites sites;
+    private final SiteService siteService;
 
     @Inject
     DemoDistilleryGoods(
             DemoMakers makers,
-            OrderingCodes ordering,
-            RecordingMovements movements,
+            CodeOrderService codeOrderService,
+            MovementService movementService,
             DemoSilentPartner silent,
-            ManagingSites sites) {
+            SiteService siteService) {
         this.makers = makers;
-        this.ordering = ordering;
-        this.movements = movements;
+        this.codeOrderService = codeOrderService;
+        this.movementService = movementService;
         this.silent = silent;
-        this.sites = sites;
+        this.siteService = siteService;
     }
 
     /** Returns the batch. */
     String supplyDealers(Organisation brand, DemoJourney.ChainWait done) {
-        sites.chooseZone("Asia/Shanghai");
+        siteService.chooseZone("Asia/Shanghai");
         String product = makers.product(brand, 1, "示例窖藏 52度 500毫升", "浓香型白酒。演示用的虚构产品。", done)
                 .id();
         int bottles = DemoDealer.ALL.size() * DemoDealer.BOTTLES;
-        String ref = DemoJourney.order(ordering, brand.id(), product, bottles, done);
+        String ref = DemoJourney.order(codeOrderService, brand.id(), product, bottles, done);
         DemoJourney.move(
                 brand.id(),
-                movements.record(new ReleaseGoods(new Selection.Range(ref, 0, bottles - 1), "JC-0101", DISTILLERY)),
+                movementService.record(
+                        new ReleaseGoods(new Selection.Range(ref, 0, bottles - 1), "JC-0101", DISTILLERY)),
                 done);
         for (DemoDealer dealer : DemoDealer.ALL) {
             String party = silent.partner(brand.id(), dealer.name(), dealer.city(), done);

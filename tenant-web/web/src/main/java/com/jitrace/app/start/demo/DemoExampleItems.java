@@ -1,8 +1,8 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.extension.PackDescription;
-import com.jitrace.app.goods.code.OrderingCodes;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.RecordStep;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -20,28 +20,29 @@ class DemoExampleItems {
     private static final PlaceInput HAMBURG = new PlaceInput("DE-HH", "Hamburg");
 
     private final DemoExampleProducts products;
-    private final OrderingCodes ordering;
-    private final RecordingMovements movements;
+    private final CodeOrderService codeOrderService;
+    private final MovementService movementService;
 
     @Inject
-    DemoExampleItems(DemoExampleProducts products, OrderingCodes ordering, RecordingMovements movements) {
+    DemoExampleItems(DemoExampleProducts products, CodeOrderService codeOrderService, MovementService movementService) {
         this.products = products;
-        this.ordering = ordering;
-        this.movements = movements;
+        this.codeOrderService = codeOrderService;
+        this.movementService = movementService;
     }
 
     /** Returns their batch. */
     String make(Organisation brand, PackDescription pack, Example example, DemoJourney.ChainWait done) {
-        String ref = DemoJourney.order(ordering, brand.id(), products.store(brand, pack, example, done), ITEMS, done);
+        String ref = DemoJourney.order(
+                codeOrderService, brand.id(), products.store(brand, pack, example, done), ITEMS, done);
         Selection all = new Selection.Range(ref, 0, ITEMS - 1);
         DemoJourney.move(
                 brand.id(),
-                movements.record(new ReleaseGoods(all, DemoExampleProducts.LOT, Optional.of(HAMBURG))),
+                movementService.record(new ReleaseGoods(all, DemoExampleProducts.LOT, Optional.of(HAMBURG))),
                 done);
         for (Example.Step step : example.steps()) {
             RecordStep command = new RecordStep(all, pack.qualified(step.step().id()), Optional.of(HAMBURG));
             DemoJourney.move(
-                    brand.id(), movements.record(command, DemoExampleProducts.named(pack, step.values())), done);
+                    brand.id(), movementService.record(command, DemoExampleProducts.named(pack, step.values())), done);
         }
         return ref;
     }

@@ -1,17 +1,17 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.extension.PackDescription;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductForm;
-import com.jitrace.app.goods.lot.DatingLots;
+import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.goods.lot.LotForm;
+import com.jitrace.app.goods.lot.LotService;
 import com.jitrace.app.organisation.tenancy.Organisation;
-import com.jitrace.app.passport.writing.PassportOutcome;
-import com.jitrace.app.passport.writing.WritingPassports;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.passport.writing.PassportResult;
+import com.jitrace.app.passport.writing.PassportService;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.spi.Example;
 import com.jitrace.spi.Values;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,36 +30,36 @@ import java.util.stream.IntStream;
 class DemoExampleProducts {
     static final String LOT = "L1";
 
-    private final DescribingProducts describing;
-    private final Catalogue catalogue;
-    private final DatingLots lots;
-    private final WritingPassports passports;
+    private final ProductService productService;
+    private final ProductCatalogue productCatalogue;
+    private final LotService lotService;
+    private final PassportService passportService;
     private final Clock clock;
 
     @Inject
     DemoExampleProducts(
-            DescribingProducts describing,
-            Catalogue catalogue,
-            DatingLots lots,
-            WritingPassports passports,
+            ProductService productService,
+            ProductCatalogue productCatalogue,
+            LotService lotService,
+            PassportService passportService,
             Clock clock) {
-        this.describing = describing;
-        this.catalogue = catalogue;
-        this.lots = lots;
-        this.passports = passports;
+        this.productService = productService;
+        this.productCatalogue = productCatalogue;
+        this.lotService = lotService;
+        this.passportService = passportService;
         this.clock = clock;
     }
 
     /** Returns the product's id. */
     String store(Organisation brand, PackDescription pack, Example example, DemoJourney.ChainWait done) {
-        List<Product> known = catalogue.all(brand.id());
+        List<Product> known = productCatalogue.all(brand.id());
         String gtin = known.stream()
                 .filter(product -> product.name().equals(example.name())
                         && pack.concerns(product.sheet().attributes()))
                 .map(Product::gtin)
                 .findFirst()
                 .orElseGet(() -> freeGtin(brand, known));
-        DescribingProducts.Import taken = describing.take(new ProductForm(
+        ProductService.Import taken = productService.take(new ProductForm(
                 gtin,
                 example.name(),
                 "An invented product of the demo.",
@@ -69,7 +69,7 @@ class DemoExampleProducts {
                 List.of(),
                 List.of(),
                 List.of()));
-        if (!(taken instanceof DescribingProducts.Described described)) {
+        if (!(taken instanceof ProductService.Described described)) {
             throw new IllegalStateException("the product was not taken: " + taken);
         }
         if (described.outboxId() > 0) {
@@ -79,14 +79,14 @@ class DemoExampleProducts {
         Map<String, String> values = new HashMap<>(named(pack, example.lot()));
         values.put(LotForm.MADE, today.toString());
         values.put(LotForm.EXPIRES, today.plusYears(2).toString());
-        if (lots.save(new LotForm(gtin, LOT, values)) instanceof ListOutcome.NotStored refused) {
+        if (lotService.save(new LotForm(gtin, LOT, values)) instanceof SaveResult.NotStored refused) {
             throw new IllegalStateException("the lot was not taken: " + refused);
         }
-        if (passports.types().stream().anyMatch(type -> type.pack().id().equals(pack.id()))
-                && passports.writeExample(pack.id(), gtin) instanceof PassportOutcome.NotWritten refused) {
+        if (passportService.types().stream().anyMatch(type -> type.pack().id().equals(pack.id()))
+                && passportService.writeExample(pack.id(), gtin) instanceof PassportResult.NotWritten refused) {
             throw new IllegalStateException("the passport was not written: " + refused);
         }
-        return catalogue.withGtin(brand.id(), gtin).orElseThrow().id();
+        return productCatalogue.withGtin(brand.id(), gtin).orElseThrow().id();
     }
 
     static Map<String, String> named(PackDescription pack, Values values) {

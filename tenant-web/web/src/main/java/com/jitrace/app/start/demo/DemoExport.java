@@ -1,10 +1,10 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.goods.code.ExportingCodes;
-import com.jitrace.app.goods.code.FetchingCodeExports;
-import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.goods.code.CodeDownloadService;
+import com.jitrace.app.goods.code.CodeExportService;
+import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.job.Job;
-import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.job.JobService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.IOException;
@@ -18,17 +18,21 @@ import java.util.List;
  */
 @ApplicationScoped
 public class DemoExport {
-    private final ExportingCodes exporting;
-    private final TwoPersons twoPersons;
-    private final Jobs jobs;
-    private final FetchingCodeExports fetching;
+    private final CodeExportService codeExportService;
+    private final ApprovalService approvalService;
+    private final JobService jobService;
+    private final CodeDownloadService codeDownloadService;
 
     @Inject
-    DemoExport(ExportingCodes exporting, TwoPersons twoPersons, Jobs jobs, FetchingCodeExports fetching) {
-        this.exporting = exporting;
-        this.twoPersons = twoPersons;
-        this.jobs = jobs;
-        this.fetching = fetching;
+    DemoExport(
+            CodeExportService codeExportService,
+            ApprovalService approvalService,
+            JobService jobService,
+            CodeDownloadService codeDownloadService) {
+        this.codeExportService = codeExportService;
+        this.approvalService = approvalService;
+        this.jobService = jobService;
+        this.codeDownloadService = codeDownloadService;
     }
 
     /** The columns of every item of a batch. */
@@ -41,32 +45,32 @@ public class DemoExport {
         String request = persons.as(admin + "@demo", () -> ask(ref));
         String job = persons.as(admin + "-2@demo", () -> approve(request));
         return persons.as(admin + "@demo", () -> {
-            patience.until(() -> jobs.find(job).orElseThrow().isOver());
+            patience.until(() -> jobService.find(job).orElseThrow().isOver());
             return read(job);
         });
     }
 
     private String ask(String ref) {
-        if (exporting.askForAll(ref, "csv") instanceof ExportingCodes.Asked asked) {
+        if (codeExportService.askForAll(ref, "csv") instanceof CodeExportService.Asked asked) {
             return asked.request().id();
         }
         throw new IllegalStateException("the demo's codes of batch " + ref + " could not be asked for");
     }
 
     private String approve(String request) {
-        if (twoPersons.decide(request, true) instanceof TwoPersons.Decided decided) {
+        if (approvalService.decide(request, true) instanceof ApprovalService.Decided decided) {
             return decided.request().outcome().substring("job:".length());
         }
         throw new IllegalStateException("the demo's export " + request + " was not decided");
     }
 
     private List<String[]> read(String job) {
-        Job.State state = jobs.find(job).orElseThrow().state();
-        if (!(fetching.link(job) instanceof FetchingCodeExports.Linked linked)) {
+        Job.State state = jobService.find(job).orElseThrow().state();
+        if (!(codeDownloadService.link(job) instanceof CodeDownloadService.Linked linked)) {
             throw new IllegalStateException("the demo's export is " + state);
         }
-        try (var lines =
-                Files.lines(fetching.fetch(linked.token()).orElseThrow().file())) {
+        try (var lines = Files.lines(
+                codeDownloadService.fetch(linked.token()).orElseThrow().file())) {
             return lines.skip(1).map(line -> line.split(",", -1)).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

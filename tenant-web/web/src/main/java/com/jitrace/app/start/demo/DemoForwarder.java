@@ -1,12 +1,12 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.geo.Cities;
-import com.jitrace.app.goods.transport.AddingWaypoints;
-import com.jitrace.app.goods.transport.ArrangingTransports;
-import com.jitrace.app.goods.transport.Forwarding;
+import com.jitrace.app.goods.transport.ForwarderDetails;
 import com.jitrace.app.goods.transport.ReportedPosition;
+import com.jitrace.app.goods.transport.TransportService;
 import com.jitrace.app.goods.transport.Waypoint;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.goods.transport.WaypointService;
+import com.jitrace.app.table.SaveResult;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -23,21 +23,22 @@ class DemoForwarder {
     private static final List<Cities.Point> WAY =
             List.of(new Cities.Point(51.34, 12.37), new Cities.Point(51.16, 13.12), new Cities.Point(51.05, 13.74));
 
-    private final ArrangingTransports transports;
-    private final AddingWaypoints waypoints;
+    private final TransportService transportService;
+    private final WaypointService waypointService;
     private final Clock clock;
 
     @Inject
-    DemoForwarder(ArrangingTransports transports, AddingWaypoints waypoints, Clock clock) {
-        this.transports = transports;
-        this.waypoints = waypoints;
+    DemoForwarder(TransportService transportService, WaypointService waypointService, Clock clock) {
+        this.transportService = transportService;
+        this.waypointService = waypointService;
         this.clock = clock;
     }
 
     /** Records the way of all open shipments; false while there is none. */
     boolean carry() {
-        ListOutcome outcome = transports.open(any -> true, new Forwarding("", "Example Freight", "EF-20417", false));
-        if (!(outcome instanceof ListOutcome.Stored opened)) {
+        SaveResult outcome =
+                transportService.open(any -> true, new ForwarderDetails("", "Example Freight", "EF-20417", false));
+        if (!(outcome instanceof SaveResult.Stored opened)) {
             return false;
         }
         List<ReportedPosition> positions = IntStream.range(0, WAY.size())
@@ -48,7 +49,7 @@ class DemoForwarder {
                         clock.millis() - (WAY.size() - at) * BETWEEN_POINTS.toMillis()))
                 .toList();
         return opened.ids().stream()
-                .allMatch(id -> waypoints
+                .allMatch(id -> waypointService
                         .add(id, positions, Waypoint.WaypointSource.REST)
                         .isPresent());
     }

@@ -1,29 +1,29 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductForm;
+import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.goods.code.CancellingCodes;
-import com.jitrace.app.goods.code.OrderingCodes;
-import com.jitrace.app.goods.media.Pictures;
-import com.jitrace.app.goods.media.TakingFiles;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.code.CodeCancellationService;
+import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.goods.media.MediaUploadService;
+import com.jitrace.app.goods.media.PictureService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.governance.Authorising;
-import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.supply.recall.Recalling;
+import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.Scope;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -66,35 +66,35 @@ public class DemoJourney {
     private static final PlaceInput HAMBURG = new PlaceInput("DE-HH", "Hamburg");
     private static final String UNKNOWN_BUT_WELL_FORMED = "ZZZZZ00000000000000";
 
-    private final DescribingProducts describing;
-    private final Catalogue catalogue;
-    private final OrderingCodes ordering;
-    private final RecordingMovements movements;
+    private final ProductService productService;
+    private final ProductCatalogue productCatalogue;
+    private final CodeOrderService codeOrderService;
+    private final MovementService movementService;
     private final DemoExport exports;
 
     @Inject
-    private Authorising authorising;
+    private AuthorisationService authorisationService;
 
     @Inject
-    private CancellingCodes cancelling;
+    private CodeCancellationService codeCancellationService;
 
     @Inject
     private DemoMonth month;
 
     @Inject
-    private Pictures pictures;
+    private PictureService pictureService;
 
     @Inject
-    private TakingFiles files;
+    private MediaUploadService mediaUploadService;
 
     @Inject
-    private Recalling recalling;
+    private RecallService recallService;
 
     @Inject
-    private TwoPersons twoPersons;
+    private ApprovalService approvalService;
 
     @Inject
-    private Organisations organisations;
+    private OrganisationDirectory organisationDirectory;
 
     @Inject
     private BaseUrl baseUrl;
@@ -104,15 +104,15 @@ public class DemoJourney {
 
     @Inject
     DemoJourney(
-            DescribingProducts describing,
-            Catalogue catalogue,
-            OrderingCodes ordering,
-            RecordingMovements movements,
+            ProductService productService,
+            ProductCatalogue productCatalogue,
+            CodeOrderService codeOrderService,
+            MovementService movementService,
             DemoExport exports) {
-        this.describing = describing;
-        this.catalogue = catalogue;
-        this.ordering = ordering;
-        this.movements = movements;
+        this.productService = productService;
+        this.productCatalogue = productCatalogue;
+        this.codeOrderService = codeOrderService;
+        this.movementService = movementService;
         this.exports = exports;
     }
 
@@ -122,7 +122,7 @@ public class DemoJourney {
                 persons.as("brand-admin@demo", () -> order(cast, products.get(0).id(), CODES, done));
         String recalled =
                 persons.as("brand-admin@demo", () -> order(cast, products.get(1).id(), RECALLED_CODES, done));
-        String distributor = organisations
+        String distributor = organisationDirectory
                 .findParty(cast.distributor(), cast.brand(), PartyScope.ACTIVE_OR_OFFERED)
                 .orElseThrow()
                 .id();
@@ -130,20 +130,21 @@ public class DemoJourney {
         Selection.Range deliveredAndRecalled = new Selection.Range(recalled, 40, RECALLED_CODES - 1);
         Selection.Range onTheWay = new Selection.Range(ref, 840, 899);
         persons.as("brand-admin@demo", () -> {
-            done.untilFinal(cast.brand(), authorising.authorise(distributor, scope()));
+            done.untilFinal(cast.brand(), authorisationService.authorise(distributor, scope()));
             move(
                     cast.brand(),
-                    movements.record(new ReleaseGoods(new Selection.Range(ref, 0, 899), Optional.of(REIMS))),
+                    movementService.record(new ReleaseGoods(new Selection.Range(ref, 0, 899), Optional.of(REIMS))),
                     done);
             move(
                     cast.brand(),
-                    movements.record(
+                    movementService.record(
                             new ReleaseGoods(new Selection.Range(recalled, 0, RECALLED_CODES - 1), Optional.of(REIMS))),
                     done);
             for (Selection.Range goods : List.of(delivered, deliveredAndRecalled, onTheWay)) {
-                move(cast.brand(), movements.record(new ShipGoods(goods, distributor, Optional.of(REIMS))), done);
+                move(cast.brand(), movementService.record(new ShipGoods(goods, distributor, Optional.of(REIMS))), done);
             }
-            if (cancelling.cancel(ref, CANCELLED_FROM, CODES - 1) instanceof CancellingCodes.Waiting waiting) {
+            if (codeCancellationService.cancel(ref, CANCELLED_FROM, CODES - 1)
+                    instanceof CodeCancellationService.Waiting waiting) {
                 done.untilFinal(cast.brand(), waiting.outboxId());
             }
             return true;
@@ -163,29 +164,29 @@ public class DemoJourney {
     }
 
     private void receiveAndSellTen(Cast cast, Selection.Range goods, ChainWait done) {
-        move(cast.distributor(), movements.record(new ReceiveGoods(goods, Optional.of(HAMBURG))), done);
+        move(cast.distributor(), movementService.record(new ReceiveGoods(goods, Optional.of(HAMBURG))), done);
         Selection.Range sold = new Selection.Range(goods.ref(), goods.first(), goods.first() + 9);
-        move(cast.distributor(), movements.record(new SellGoods(sold, HAMBURG)), done);
+        move(cast.distributor(), movementService.record(new SellGoods(sold, HAMBURG)), done);
     }
 
     /** Requests a recall as one administrator and approves it as another; returns the row of the outbox. */
     private long recall(String ref, InTheNameOf persons) {
-        Recalling.Asking asking = persons.as(
+        RecallService.Asking asking = persons.as(
                 "brand-admin@demo",
-                () -> recalling.ask(
+                () -> recallService.ask(
                         List.of(new Scope.OfBatch(ref)),
                         new RecallNotice(
                                 "glass splinters were found in two bottles",
                                 "Do not drink it. Bring it back to the shop; you get your money back")));
-        String id = ((Recalling.Asked) asking).approvalId();
-        TwoPersons.Decision decision = persons.as("brand-admin-2@demo", () -> twoPersons.decide(id, true));
-        String outcome = ((TwoPersons.Decided) decision).request().outcome();
+        String id = ((RecallService.Asked) asking).approvalId();
+        ApprovalService.Decision decision = persons.as("brand-admin-2@demo", () -> approvalService.decide(id, true));
+        String outcome = ((ApprovalService.Decided) decision).request().outcome();
         return Long.parseLong(outcome.substring(outcome.indexOf(':') + 1));
     }
 
-    private Authorising.Scope scope() {
+    private AuthorisationService.Scope scope() {
         long now = clock.millis();
-        return new Authorising.Scope(
+        return new AuthorisationService.Scope(
                 Set.of(Act.SHIP, Act.RECEIVE, Act.SELL, Act.RETURN),
                 Set.of("*"),
                 Set.of("DE", "DK", "SE"),
@@ -194,20 +195,21 @@ public class DemoJourney {
     }
 
     private List<Product> describe(Cast cast, ChainWait done) {
-        if (describing.take(csv("catalogue.csv")) instanceof DescribingProducts.Described described
+        if (productService.take(csv("catalogue.csv")) instanceof ProductService.Described described
                 && described.outboxId() > 0) {
             done.untilFinal(cast.brand(), described.outboxId());
         }
-        illustrate(cast, catalogue.all(cast.brand()).get(0), done);
-        return catalogue.all(cast.brand());
+        illustrate(cast, productCatalogue.all(cast.brand()).get(0), done);
+        return productCatalogue.all(cast.brand());
     }
 
     /** Adds a picture, signs and a vendor, with which a consumer can compare the item. */
     private void illustrate(Cast cast, Product product, ChainWait done) {
-        if (!(pictures.take(DemoPicture.bottle()) instanceof Pictures.Taken picture)) {
+        if (!(pictureService.take(DemoPicture.bottle()) instanceof PictureService.Taken picture)) {
             throw new IllegalStateException("the demo's picture was not taken");
         }
-        if (!(files.take(new ByteArrayInputStream(DemoDocument.serving())) instanceof TakingFiles.Taken leaf)) {
+        if (!(mediaUploadService.take(new ByteArrayInputStream(DemoDocument.serving()))
+                instanceof MediaUploadService.Taken leaf)) {
             throw new IllegalStateException("the demo's document was not taken");
         }
         ProductForm draft = new ProductForm(
@@ -224,31 +226,32 @@ public class DemoJourney {
                         DemoSeeding.DISTRIBUTOR, "DE-HH", "Hamburg", "https://nordlicht.example/")),
                 List.of(),
                 List.of(new ProductForm.Media(leaf.hash(), DemoDocument.TITLE, "en")));
-        if (describing.take(draft) instanceof DescribingProducts.Described described && described.outboxId() > 0) {
+        if (productService.take(draft) instanceof ProductService.Described described && described.outboxId() > 0) {
             done.untilFinal(cast.brand(), described.outboxId());
         }
     }
 
     /** Orders codes of a product, waits until they are certified, and returns the batch. */
     String order(Cast cast, String product, int count, ChainWait done) {
-        return order(ordering, cast.brand(), product, count, done);
+        return order(codeOrderService, cast.brand(), product, count, done);
     }
 
-    static String order(OrderingCodes ordering, OrganisationId brand, String product, int count, ChainWait done) {
-        if (ordering.order(product, count) instanceof OrderingCodes.Ordered ordered) {
-            done.until(() -> sent(ordering, ordered.ref()) > 0);
-            done.untilFinal(brand, sent(ordering, ordered.ref()));
+    static String order(
+            CodeOrderService codeOrderService, OrganisationId brand, String product, int count, ChainWait done) {
+        if (codeOrderService.order(product, count) instanceof CodeOrderService.Ordered ordered) {
+            done.until(() -> sent(codeOrderService, ordered.ref()) > 0);
+            done.untilFinal(brand, sent(codeOrderService, ordered.ref()));
             return ordered.ref();
         }
         throw new IllegalStateException("the demo's codes were not ordered");
     }
 
-    private static long sent(OrderingCodes ordering, String ref) {
-        return ordering.find(ref).orElseThrow().outboxId();
+    private static long sent(CodeOrderService codeOrderService, String ref) {
+        return codeOrderService.find(ref).orElseThrow().outboxId();
     }
 
-    static void move(OrganisationId who, Recorded recorded, ChainWait done) {
-        if (recorded instanceof Recorded.Waiting waiting) {
+    static void move(OrganisationId who, RecordingResult recorded, ChainWait done) {
+        if (recorded instanceof RecordingResult.Waiting waiting) {
             waiting.outboxIds().forEach(row -> done.untilFinal(who, row));
         } else {
             throw new IllegalStateException("the demo's goods do not move: " + recorded);

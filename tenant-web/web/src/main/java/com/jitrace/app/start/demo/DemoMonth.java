@@ -1,11 +1,11 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.consumer.scananalysis.Addition;
-import com.jitrace.app.consumer.scananalysis.Check;
+import com.jitrace.app.consumer.scananalysis.CheckIncrement;
+import com.jitrace.app.consumer.scananalysis.CheckWriter;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
-import com.jitrace.app.consumer.scananalysis.Source;
-import com.jitrace.app.consumer.scananalysis.StoringChecks;
-import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.scananalysis.CountedCheck;
+import com.jitrace.app.consumer.scananalysis.SourceNetwork;
+import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,16 +30,16 @@ class DemoMonth {
     private static final List<String> ABROAD = List.of("IT-25", "IT-25", "IT-62", "AT-9");
     private static final List<String> OF_COPIES = List.of("DE-HH", "SE-AB", "DE-BE");
 
-    private final Verifying verifying;
-    private final StoringChecks storing;
+    private final VerdictService verdictService;
+    private final CheckWriter checkWriter;
     private final Clock clock;
     private final DemoSilentPartner silent;
 
     @Inject
-    DemoMonth(Verifying verifying, StoringChecks storing, Clock clock, DemoSilentPartner silent) {
+    DemoMonth(VerdictService verdictService, CheckWriter checkWriter, Clock clock, DemoSilentPartner silent) {
         this.silent = silent;
-        this.verifying = verifying;
-        this.storing = storing;
+        this.verdictService = verdictService;
+        this.checkWriter = checkWriter;
         this.clock = clock;
     }
 
@@ -62,42 +62,43 @@ class DemoMonth {
         }
         for (int i = 0; i < 56; i++) {
             month.checks()
-                    .add(new Check(
+                    .add(new CountedCheck(
                             item(codes, DemoSilentPartner.FIRST_ITEM + 2 * i),
                             month.today() - i % 20,
-                            new Addition.Reader(""),
+                            new CheckIncrement.Reader(""),
                             i < 25 ? "ES" : "PL",
                             month.nextSource()));
         }
         month.add(item(codes, REFILLED), 0, "DE-HH", 21);
-        storing.store(
+        checkWriter.store(
                 brand,
                 month.checks().stream()
-                        .sorted(Comparator.comparingLong(Check::epochDay))
+                        .sorted(Comparator.comparingLong(CountedCheck::epochDay))
                         .toList());
     }
 
     private CheckedItem item(List<String> codes, int index) {
-        return verifying
+        return verdictService
                 .verifyToProve(Optional.empty(), codes.get(index), CheckLocation.NONE)
                 .checked()
                 .orElseThrow();
     }
 
-    private record Month(long today, List<Check> checks) {
+    private record Month(long today, List<CountedCheck> checks) {
         Month(long today) {
             this(today, new ArrayList<>());
         }
 
         void add(CheckedItem item, int daysAgo, String region, int times) {
             for (int i = 0; i < times; i++) {
-                checks.add(new Check(item, today - daysAgo, new Addition.Reader(region), "", nextSource()));
+                checks.add(
+                        new CountedCheck(item, today - daysAgo, new CheckIncrement.Reader(region), "", nextSource()));
             }
         }
 
         /** Each check comes from a network of its own. */
-        Source nextSource() {
-            return Source.of("2001:db8:" + Integer.toHexString(checks.size()) + "::1");
+        SourceNetwork nextSource() {
+            return SourceNetwork.of("2001:db8:" + Integer.toHexString(checks.size()) + "::1");
         }
     }
 }

@@ -1,12 +1,12 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.extension.ChoosingPacks;
 import com.jitrace.app.extension.InstalledPacks;
 import com.jitrace.app.extension.PackChoice;
 import com.jitrace.app.extension.PackDescription;
+import com.jitrace.app.extension.PackSettingsService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Organisation;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.spi.Example;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,7 +24,7 @@ class DemoPacks {
     private static final String ADMIN = "packs-admin";
 
     private final InstalledPacks installed;
-    private final ChoosingPacks choosing;
+    private final PackSettingsService packSettingsService;
     private final DemoAccounts accounts;
     private final DemoExampleItems items;
     private final DemoExport exports;
@@ -32,12 +32,12 @@ class DemoPacks {
     @Inject
     DemoPacks(
             InstalledPacks installed,
-            ChoosingPacks choosing,
+            PackSettingsService packSettingsService,
             DemoAccounts accounts,
             DemoExampleItems items,
             DemoExport exports) {
         this.installed = installed;
-        this.choosing = choosing;
+        this.packSettingsService = packSettingsService;
         this.accounts = accounts;
         this.items = items;
         this.exports = exports;
@@ -74,8 +74,8 @@ class DemoPacks {
 
     private List<DemoFile.ExampleItem> examples(Organisation brand, PackDescription pack, DemoJourney.ChainWait done) {
         String login = ADMIN + "@demo";
-        if (accounts.as(login, () -> choosing.choose(new PackChoice(pack.id(), true, Map.of(), false)))
-                instanceof ListOutcome.NotStored refused) {
+        if (accounts.as(login, () -> packSettingsService.choose(new PackChoice(pack.id(), true, Map.of(), false)))
+                instanceof SaveResult.NotStored refused) {
             throw new IllegalStateException("the pack was not switched on: " + refused);
         }
         List<DemoFile.ExampleItem> made = new ArrayList<>();

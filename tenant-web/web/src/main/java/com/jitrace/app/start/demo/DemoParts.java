@@ -1,19 +1,19 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.PartyScope;
-import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.gate.GateRequest;
-import com.jitrace.app.supply.gate.Sampling;
+import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
-import com.jitrace.app.supply.receiving.OpeningGates;
-import com.jitrace.app.supply.receiving.ScanningParts;
-import com.jitrace.app.supply.trace.TracingParts;
+import com.jitrace.app.supply.receiving.GateScanService;
+import com.jitrace.app.supply.receiving.ReceivingGateService;
+import com.jitrace.app.supply.trace.TraceService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -38,25 +38,25 @@ public class DemoParts {
     private final DemoSupply supply;
     private final DemoJourney journey;
     private final DemoExport exports;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
 
     @Inject
-    private OpeningGates gates;
+    private ReceivingGateService receivingGateService;
 
     @Inject
-    private ScanningParts scanning;
+    private GateScanService gateScanService;
 
     @Inject
     private DecidedScanQueries decidedScanQueries;
 
     @Inject
-    private TracingParts tracing;
+    private TraceService traceService;
 
     @Inject
-    private RecordingMovements movements;
+    private MovementService movementService;
 
     @Inject
-    private AssemblingItems assembling;
+    private AssemblyService assemblyService;
 
     @Inject
     DemoParts(
@@ -64,12 +64,12 @@ public class DemoParts {
             DemoSupply supply,
             DemoJourney journey,
             DemoExport exports,
-            Organisations organisations) {
+            OrganisationDirectory organisationDirectory) {
         this.design = design;
         this.supply = supply;
         this.journey = journey;
         this.exports = exports;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
     }
 
     static boolean areMissing(DemoFile demo) {
@@ -79,11 +79,11 @@ public class DemoParts {
     void make(DemoFile demo, DemoJourney.Cast cast, DemoJourney.InTheNameOf persons, DemoJourney.ChainWait done) {
         DemoSupply.Way way = new DemoSupply.Way(
                 cast.distributor(),
-                organisations
+                organisationDirectory
                         .findParty(cast.distributor(), cast.brand(), PartyScope.ACTIVE_OR_OFFERED)
                         .orElseThrow()
                         .id(),
-                organisations.ownParty(cast.brand()).orElseThrow().id());
+                organisationDirectory.ownParty(cast.brand()).orElseThrow().id());
         DemoDesign.Products products =
                 persons.as("brand-admin@demo", () -> design.draw(cast, way.supplierParty(), done));
         List<String[]> bottles =
@@ -118,8 +118,12 @@ public class DemoParts {
 
     private String open(DemoDesign.Products products) {
         GateRequest wish = new GateRequest(
-                "Cellar door", REIMS.region(), "Reims", Set.of(products.bottle(), products.cork()), Sampling.NOTHING);
-        if (gates.open(wish) instanceof OpeningGates.Opened opened) {
+                "Cellar door",
+                REIMS.region(),
+                "Reims",
+                Set.of(products.bottle(), products.cork()),
+                SamplingPlan.NOTHING);
+        if (receivingGateService.open(wish) instanceof ReceivingGateService.Opened opened) {
             return opened.gate();
         }
         throw new IllegalStateException("the demo's gate was not opened");
@@ -128,14 +132,14 @@ public class DemoParts {
     /** Waits until the brand's read model has the shipment, scans the first parts, and waits until they are received. */
     private void receive(String gate, List<String[]> codes, DemoJourney.ChainWait done) {
         String last = codes.get(codes.size() - 1)[CODE];
-        done.until(() ->
-                tracing.readWay(last).stream().anyMatch(event -> event.act().equals("ship")));
+        done.until(() -> traceService.readWay(last).stream()
+                .anyMatch(event -> event.act().equals("ship")));
         List<ScanRequest> scans = codes.subList(0, LET_IN).stream()
                 .map(row -> ScanRequest.of(row[CODE]))
                 .toList();
         List<String> accepted = new ArrayList<>();
-        for (ScanningParts.Answer answer : scanning.scan(gate, scans)) {
-            if (answer instanceof ScanningParts.Decided scan) {
+        for (GateScanService.Answer answer : gateScanService.scan(gate, scans)) {
+            if (answer instanceof GateScanService.Decided scan) {
                 accepted.add(scan.scan().id());
             }
         }
@@ -155,7 +159,8 @@ public class DemoParts {
         persons.as("brand-admin@demo", () -> {
             DemoJourney.move(
                     cast.brand(),
-                    movements.record(new ReleaseGoods(new Selection.Range(ref, 0, LET_IN - 1), Optional.of(REIMS))),
+                    movementService.record(
+                            new ReleaseGoods(new Selection.Range(ref, 0, LET_IN - 1), Optional.of(REIMS))),
                     done);
             return true;
         });
@@ -163,7 +168,7 @@ public class DemoParts {
     }
 
     private void assemble(DemoJourney.Cast cast, String[] magnum, List<String> parts, DemoJourney.ChainWait done) {
-        AssemblingItems.Scanned scanned = new AssemblingItems.Scanned(magnum[CODE], parts, List.of());
-        DemoJourney.move(cast.brand(), assembling.assemble(scanned, true, Optional.of(REIMS)), done);
+        AssemblyService.Scanned scanned = new AssemblyService.Scanned(magnum[CODE], parts, List.of());
+        DemoJourney.move(cast.brand(), assemblyService.assemble(scanned, true, Optional.of(REIMS)), done);
     }
 }

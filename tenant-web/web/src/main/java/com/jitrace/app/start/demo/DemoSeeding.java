@@ -3,7 +3,7 @@ package com.jitrace.app.start.demo;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.BackgroundWorker;
 import com.jitrace.app.organisation.tenancy.Organisation;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.Instance;
@@ -27,7 +27,7 @@ public class DemoSeeding {
     static final String BRAND = "Domaine du Moulin";
     static final String DISTRIBUTOR = "Nordlicht Handel";
 
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final DemoAdmission admission;
     private final DemoJourney journey;
     private final DemoParts parts;
@@ -39,7 +39,7 @@ public class DemoSeeding {
 
     @Inject
     DemoSeeding(
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             DemoAdmission admission,
             DemoJourney journey,
             DemoParts parts,
@@ -49,7 +49,7 @@ public class DemoSeeding {
             DemoAccounts accounts,
             DemoChain chain) {
         this.chain = chain;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.admission = admission;
         this.journey = journey;
         this.parts = parts;
@@ -139,8 +139,8 @@ public class DemoSeeding {
         if (place.parts() && DemoParts.areMissing(demo)) {
             chain.untilOpen();
             DemoJourney.Cast cast = new DemoJourney.Cast(
-                    organisations.named(BRAND).orElseThrow().id(),
-                    organisations.named(DISTRIBUTOR).orElseThrow().id());
+                    organisationDirectory.named(BRAND).orElseThrow().id(),
+                    organisationDirectory.named(DISTRIBUTOR).orElseThrow().id());
             parts.make(demo, cast, accounts::as, chain);
             demo.write();
             LOG.log(Level.INFO, "demo suppliers and parts are ready");
@@ -153,7 +153,7 @@ public class DemoSeeding {
         }
         progress.say("the operator");
         chain.untilOpen();
-        Organisation operator = organisations.register(Organisation.Kind.OPERATOR, OPERATOR, null, "");
+        Organisation operator = organisationDirectory.register(Organisation.Kind.OPERATOR, OPERATOR, null, "");
         accounts.open(demo, operator.id(), "operator", Set.of(Role.OPERATOR));
         accounts.open(demo, operator.id(), "operator-2", Set.of(Role.OPERATOR));
         demo.write();
@@ -171,7 +171,7 @@ public class DemoSeeding {
         accounts.open(demo, brand.id(), "brand-user", Set.of(Role.BRAND_USER));
         accounts.open(demo, brand.id(), "brand-clerk", Set.of(Role.CLERK));
         accounts.open(demo, brand.id(), "auditor", Set.of(Role.AUDITOR));
-        Organisation distributor = organisations.register(Organisation.Kind.PARTNER, DISTRIBUTOR, null, "");
+        Organisation distributor = organisationDirectory.register(Organisation.Kind.PARTNER, DISTRIBUTOR, null, "");
         accounts.open(demo, distributor.id(), "distributor", Set.of(Role.DISTRIBUTOR));
         accounts.open(demo, distributor.id(), "supplier", Set.of(Role.SUPPLIER));
         accounts.open(demo, distributor.id(), "clerk", Set.of(Role.CLERK));

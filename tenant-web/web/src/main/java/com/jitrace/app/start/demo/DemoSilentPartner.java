@@ -1,15 +1,15 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.goods.arrival.ConfirmingDeliveries;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.governance.tier.AdmittingPartners;
+import com.jitrace.app.governance.tier.AuthorisationPreset;
+import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
-import com.jitrace.app.governance.tier.Preset;
 import com.jitrace.app.organisation.partner.PartnerEntry;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -23,21 +23,21 @@ class DemoSilentPartner {
     private static final int ITEMS = 120;
     private static final String NAME = "Bodegas del Puerto";
 
-    private final AdmittingPartners admitting;
-    private final RecordingMovements movements;
-    private final ConfirmingDeliveries deliveries;
-    private final Partners partners;
+    private final PartnerAdmissionService partnerAdmissionService;
+    private final MovementService movementService;
+    private final DeliveryConfirmationService deliveryConfirmationService;
+    private final PartnerLookup partnerLookup;
 
     @Inject
     DemoSilentPartner(
-            AdmittingPartners admitting,
-            RecordingMovements movements,
-            ConfirmingDeliveries deliveries,
-            Partners partners) {
-        this.partners = partners;
-        this.admitting = admitting;
-        this.movements = movements;
-        this.deliveries = deliveries;
+            PartnerAdmissionService partnerAdmissionService,
+            MovementService movementService,
+            DeliveryConfirmationService deliveryConfirmationService,
+            PartnerLookup partnerLookup) {
+        this.partnerLookup = partnerLookup;
+        this.partnerAdmissionService = partnerAdmissionService;
+        this.movementService = movementService;
+        this.deliveryConfirmationService = deliveryConfirmationService;
     }
 
     /** Call it as the brand's administrator. */
@@ -54,7 +54,7 @@ class DemoSilentPartner {
 
     /** The party of such a distributor, which is admitted unless it is there. */
     String partner(OrganisationId brand, String name, String places, DemoJourney.ChainWait done) {
-        return partners.all(brand).stream()
+        return partnerLookup.all(brand).stream()
                 .filter(known -> known.name().equals(name))
                 .map(PartnerEntry::party)
                 .findFirst()
@@ -63,14 +63,16 @@ class DemoSilentPartner {
 
     /** Ships goods of this batch, and confirms their delivery. */
     void deliver(OrganisationId brand, String party, String ref, ShipGoods shipment, DemoJourney.ChainWait done) {
-        DemoJourney.move(brand, movements.record(shipment), done);
-        done.until(() -> deliveries.confirm(party, ref).orElse(0L) > 0);
+        DemoJourney.move(brand, movementService.record(shipment), done);
+        done.until(() -> deliveryConfirmationService.confirm(party, ref).orElse(0L) > 0);
     }
 
     private String admit(OrganisationId brand, String name, String places, DemoJourney.ChainWait done) {
-        AdmittingPartners.Outcome outcome = admitting.admit(
-                "", new PartnerForm(name, "", "", Preset.DISTRIBUTOR.name(), places, PartnerForm.USUAL_DAYS, false));
-        if (!(outcome instanceof AdmittingPartners.Admitted partner)) {
+        PartnerAdmissionService.Outcome outcome = partnerAdmissionService.admit(
+                "",
+                new PartnerForm(
+                        name, "", "", AuthorisationPreset.DISTRIBUTOR.name(), places, PartnerForm.USUAL_DAYS, false));
+        if (!(outcome instanceof PartnerAdmissionService.Admitted partner)) {
             throw new IllegalStateException("the demo's silent partner was not admitted: " + outcome);
         }
         done.untilFinal(brand, partner.submission());

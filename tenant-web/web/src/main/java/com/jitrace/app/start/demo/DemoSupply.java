@@ -1,13 +1,13 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.part.DrawingCodes;
-import com.jitrace.app.supply.registration.RegisteringParts;
-import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.part.CodeDrawService;
+import com.jitrace.app.supply.registration.PartRegistrationService;
+import com.jitrace.app.supply.specification.MeasuredValues;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -26,15 +26,18 @@ public class DemoSupply {
     /** The supplier, its party, and the party to which it ships. */
     record Way(OrganisationId supplier, String supplierParty, String brandParty) {}
 
-    private final DrawingCodes drawing;
-    private final RegisteringParts registering;
-    private final RecordingMovements movements;
+    private final CodeDrawService codeDrawService;
+    private final PartRegistrationService partRegistrationService;
+    private final MovementService movementService;
 
     @Inject
-    DemoSupply(DrawingCodes drawing, RegisteringParts registering, RecordingMovements movements) {
-        this.drawing = drawing;
-        this.registering = registering;
-        this.movements = movements;
+    DemoSupply(
+            CodeDrawService codeDrawService,
+            PartRegistrationService partRegistrationService,
+            MovementService movementService) {
+        this.codeDrawService = codeDrawService;
+        this.partRegistrationService = partRegistrationService;
+        this.movementService = movementService;
     }
 
     /**
@@ -44,12 +47,12 @@ public class DemoSupply {
      * @return the columns of their codes: item, gtin, code, link
      */
     List<String[]> deliver(Way way, String product, List<String> measured, int pieces, DemoJourney.ChainWait done) {
-        if (!(drawing.draw(way.supplierParty(), product, pieces) instanceof DrawingCodes.Drawn drawn)) {
+        if (!(codeDrawService.draw(way.supplierParty(), product, pieces) instanceof CodeDrawService.Drawn drawn)) {
             throw new IllegalStateException("the demo's supplier may not draw codes of " + product);
         }
         List<String[]> codes = new ArrayList<>();
         done.until(() -> {
-            if (drawing.fetch(drawn.ref()) instanceof DrawingCodes.Fetched list) {
+            if (codeDrawService.fetch(drawn.ref()) instanceof CodeDrawService.Fetched list) {
                 list.csv().lines().skip(1).map(line -> line.split(",", -1)).forEach(codes::add);
             }
             return !codes.isEmpty();
@@ -59,21 +62,25 @@ public class DemoSupply {
         }
         Selection.Range all = new Selection.Range(drawn.ref(), 0, pieces - 1);
         DemoJourney.move(
-                way.supplier(), movements.record(new ShipGoods(all, way.brandParty(), Optional.of(HAMBURG))), done);
+                way.supplier(),
+                movementService.record(new ShipGoods(all, way.brandParty(), Optional.of(HAMBURG))),
+                done);
         return codes;
     }
 
     private void register(Way way, String code, int number, List<String> measured, DemoJourney.ChainWait done) {
-        Measured values = new Measured(
+        MeasuredValues values = new MeasuredValues(
                 measured.isEmpty()
                         ? Map.of()
-                        : Map.of(LENGTH, new Measured.Value(measured.get(number % measured.size()), MILLIMETRES)));
-        RegisteringParts.Made made = new RegisteringParts.Made(code, 1, "NH-" + (1001 + number), "", "", values);
+                        : Map.of(
+                                LENGTH, new MeasuredValues.Value(measured.get(number % measured.size()), MILLIMETRES)));
+        PartRegistrationService.Made made =
+                new PartRegistrationService.Made(code, 1, "NH-" + (1001 + number), "", "", values);
         List<Long> row = new ArrayList<>();
         // the projection into the supplier's database takes a moment
         done.until(() -> {
-            if (registering.register(made, Optional.of(HAMBURG), false)
-                    instanceof RegisteringParts.Registered registered) {
+            if (partRegistrationService.register(made, Optional.of(HAMBURG), false)
+                    instanceof PartRegistrationService.Registered registered) {
                 row.add(registered.submission());
             }
             return !row.isEmpty();

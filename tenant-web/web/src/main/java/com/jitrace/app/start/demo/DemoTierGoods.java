@@ -1,22 +1,22 @@
 package com.jitrace.app.start.demo;
 
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.goods.code.OrderingCodes;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.ReleaseGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.assembly.AssemblingItems;
-import com.jitrace.app.supply.link.ListingSupplies;
+import com.jitrace.app.supply.assembly.AssemblyService;
+import com.jitrace.app.supply.link.SupplyListService;
 import com.jitrace.app.supply.link.SupplyShipment;
 import com.jitrace.app.supply.quality.FaultDescription;
-import com.jitrace.app.supply.quality.GivingNotices;
-import com.jitrace.app.supply.quality.Severity;
+import com.jitrace.app.supply.quality.FaultSeverity;
+import com.jitrace.app.supply.quality.QualityNoticeService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -32,76 +32,77 @@ class DemoTierGoods {
     static final int SUPPLIED = 4;
     private static final PlaceInput WORKS = new PlaceInput("DE-SN", "Dresden");
 
-    private final OrderingCodes ordering;
-    private final RecordingMovements movements;
-    private final AssemblingItems assembling;
-    private final GivingNotices notices;
-    private final ListingSupplies supplies;
+    private final CodeOrderService codeOrderService;
+    private final MovementService movementService;
+    private final AssemblyService assemblyService;
+    private final QualityNoticeService qualityNoticeService;
+    private final SupplyListService supplyListService;
 
     @Inject
     DemoTierGoods(
-            OrderingCodes ordering,
-            RecordingMovements movements,
-            AssemblingItems assembling,
-            GivingNotices notices,
-            ListingSupplies supplies) {
-        this.supplies = supplies;
-        this.notices = notices;
-        this.ordering = ordering;
-        this.movements = movements;
-        this.assembling = assembling;
+            CodeOrderService codeOrderService,
+            MovementService movementService,
+            AssemblyService assemblyService,
+            QualityNoticeService qualityNoticeService,
+            SupplyListService supplyListService) {
+        this.supplyListService = supplyListService;
+        this.qualityNoticeService = qualityNoticeService;
+        this.codeOrderService = codeOrderService;
+        this.movementService = movementService;
+        this.assemblyService = assemblyService;
     }
 
     /** Returns their batch. */
     String release(OrganisationId brand, Product product, DemoJourney.ChainWait done) {
-        String ref = DemoJourney.order(ordering, brand, product.id(), ITEMS, done);
+        String ref = DemoJourney.order(codeOrderService, brand, product.id(), ITEMS, done);
         DemoJourney.move(
                 brand,
-                movements.record(new ReleaseGoods(new Selection.Range(ref, 0, 1), lot(product, 1), Optional.of(WORKS))),
+                movementService.record(
+                        new ReleaseGoods(new Selection.Range(ref, 0, 1), lot(product, 1), Optional.of(WORKS))),
                 done);
         DemoJourney.move(
                 brand,
-                movements.record(
+                movementService.record(
                         new ReleaseGoods(new Selection.Range(ref, 2, ITEMS - 1), lot(product, 2), Optional.of(WORKS))),
                 done);
         return ref;
     }
 
-    Recorded supply(List<String> codes, String customerParty) {
-        return movements.record(
+    RecordingResult supply(List<String> codes, String customerParty) {
+        return movementService.record(
                 new ShipGoods(new Selection.Codes(codes.subList(0, SUPPLIED)), customerParty, Optional.of(WORKS)));
     }
 
     boolean hasShipped() {
-        return supplies.list(0).getFirst().shipment().stage() == SupplyShipment.SupplyStage.SHIPPED;
+        return supplyListService.list(0).getFirst().shipment().stage() == SupplyShipment.SupplyStage.SHIPPED;
     }
 
     void receive(OrganisationId brand, List<String> parts, DemoJourney.ChainWait done) {
         ReceiveGoods receipt = new ReceiveGoods(new Selection.Codes(parts.subList(0, SUPPLIED)), Optional.of(WORKS));
 
-        DemoJourney.move(brand, movements.record(receipt), done);
+        DemoJourney.move(brand, movementService.record(receipt), done);
     }
 
     void buildIn(OrganisationId brand, List<String> parts, List<String> items, DemoJourney.ChainWait done) {
         IntStream.range(0, parts.size())
-                .mapToObj(at -> assembling.assemble(
-                        new AssemblingItems.Scanned(items.get(at), List.of(parts.get(at)), List.of()),
+                .mapToObj(at -> assemblyService.assemble(
+                        new AssemblyService.Scanned(items.get(at), List.of(parts.get(at)), List.of()),
                         true,
                         Optional.of(WORKS)))
                 .toList()
                 .forEach(recorded -> DemoJourney.move(brand, recorded, done));
     }
 
-    Recorded sell(List<String> codes) {
-        return movements.record(new SellGoods(new Selection.Codes(codes), WORKS));
+    RecordingResult sell(List<String> codes) {
+        return movementService.record(new SellGoods(new Selection.Codes(codes), WORKS));
     }
 
-    GivingNotices.Given reportFirstLot(Product product) {
-        GivingNotices.Outcome outcome = notices.give(
+    QualityNoticeService.Given reportFirstLot(Product product) {
+        QualityNoticeService.Outcome outcome = qualityNoticeService.give(
                 lot(product, 1),
                 new FaultDescription(
-                        "Cells of this lot can overheat while charging.", "Stop using them.", Severity.CRITICAL));
-        if (outcome instanceof GivingNotices.Given given) {
+                        "Cells of this lot can overheat while charging.", "Stop using them.", FaultSeverity.CRITICAL));
+        if (outcome instanceof QualityNoticeService.Given given) {
             return given;
         }
         throw new IllegalStateException("the demo's notice was not given: " + outcome);

@@ -1,6 +1,6 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.goods.code.Label;
+import com.jitrace.app.goods.code.QrLabel;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -92,7 +92,7 @@ public final class DemoTour {
     }
 
     private static String picture(DemoFile.Item item) {
-        String svg = Label.svg(item.url(), item.gtin(), item.serial());
+        String svg = QrLabel.svg(item.url(), item.gtin(), item.serial());
         return "data:image/svg+xml;base64," + Base64.getEncoder().encodeToString(svg.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -1,16 +1,16 @@
 package com.jitrace.app.start.demo;
 
-import com.jitrace.app.consumer.service.ReplacingParts;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.consumer.service.PartReplacementService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.governance.tier.Preset;
+import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.supply.assembly.SwappingParts;
+import com.jitrace.app.supply.assembly.PartSwapRecorder;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -28,31 +28,36 @@ class DemoWorkshop {
 
     private final DemoAdmission admission;
     private final DemoAccounts accounts;
-    private final RecordingMovements movements;
-    private final ReplacingParts replacing;
+    private final MovementService movementService;
+    private final PartReplacementService partReplacementService;
 
     @Inject
     DemoWorkshop(
-            DemoAdmission admission, DemoAccounts accounts, RecordingMovements movements, ReplacingParts replacing) {
+            DemoAdmission admission,
+            DemoAccounts accounts,
+            MovementService movementService,
+            PartReplacementService partReplacementService) {
         this.admission = admission;
         this.accounts = accounts;
-        this.movements = movements;
-        this.replacing = replacing;
+        this.movementService = movementService;
+        this.partReplacementService = partReplacementService;
     }
 
     void swap(DemoFile demo, OrganisationId brand, String brandLogin, Swap swap, DemoJourney.ChainWait done) {
         OrganisationId workshop = admission.registerPartner("Example Bike Workshop");
-        String party = admission.admit(brandLogin, brand, workshop, Preset.WORKSHOP, done);
+        String party = admission.admit(brandLogin, brand, workshop, AuthorisationPreset.WORKSHOP, done);
         accounts.open(demo, workshop, "workshop", Set.of(Role.DISTRIBUTOR));
         Selection spare = new Selection.Codes(List.of(swap.newBattery()));
         DemoJourney.move(
-                brand, accounts.as(brandLogin, () -> movements.record(new ShipGoods(spare, party, PLACE))), done);
+                brand, accounts.as(brandLogin, () -> movementService.record(new ShipGoods(spare, party, PLACE))), done);
         // each step is refused until the one before it is in the other organisation's read model
-        done.until(() ->
-                accounts.as(LOGIN, () -> movements.record(new ReceiveGoods(spare, PLACE))) instanceof Recorded.Waiting);
+        done.until(() -> accounts.as(LOGIN, () -> movementService.record(new ReceiveGoods(spare, PLACE)))
+                instanceof RecordingResult.Waiting);
         done.until(() -> {
-            if (accounts.as(LOGIN, () -> replacing.replace(swap.bike(), swap.oldBattery(), swap.newBattery()))
-                    instanceof SwappingParts.Swapped swapped) {
+            if (accounts.as(
+                            LOGIN,
+                            () -> partReplacementService.replace(swap.bike(), swap.oldBattery(), swap.newBattery()))
+                    instanceof PartSwapRecorder.Swapped swapped) {
                 done.untilFinal(brand, swapped.submission());
                 return true;
             }

@@ -1,16 +1,16 @@
 package com.jitrace.app.web.epcis;
 
-import com.jitrace.app.exchange.epcis.capture.Capture;
-import com.jitrace.app.exchange.epcis.capture.CapturingEvents;
-import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
-import com.jitrace.app.exchange.epcis.capture.ProvingEvents;
+import com.jitrace.app.exchange.epcis.capture.EpcisCapture;
+import com.jitrace.app.exchange.epcis.capture.EpcisCaptureService;
+import com.jitrace.app.exchange.epcis.capture.EventProofService;
+import com.jitrace.app.exchange.epcis.capture.OpenEventService;
 import com.jitrace.app.exchange.epcis.format.DocumentWriter;
-import com.jitrace.app.exchange.epcis.format.EpcisProblem;
+import com.jitrace.app.exchange.epcis.format.EpcisException;
+import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
 import com.jitrace.app.exchange.epcis.format.EventFault;
-import com.jitrace.app.exchange.epcis.format.Syntax;
-import com.jitrace.app.exchange.epcis.query.QueryingEvents;
+import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.limit.Slots;
+import com.jitrace.app.limit.WorkSlots;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -30,75 +30,78 @@ public class CaptureRoutes {
     private static final String BEHAVIOUR = "GS1-Capture-Error-Behaviour";
     private static final Duration WAIT_MAX = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(40);
-    private static final Slots WAITERS = new Slots("single EPCIS events", 32, 1_000);
+    private static final WorkSlots WAITERS = new WorkSlots("single EPCIS events", 32, 1_000);
 
-    private final CapturingEvents capturing;
-    private final QueryingEvents querying;
-    private final ProvingEvents proving;
-    private final HandlingOpenEvents handling;
+    private final EpcisCaptureService epcisCaptureService;
+    private final EpcisQueryService epcisQueryService;
+    private final EventProofService eventProofService;
+    private final OpenEventService openEventService;
 
     @Inject
     CaptureRoutes(
-            CapturingEvents capturing, QueryingEvents querying, ProvingEvents proving, HandlingOpenEvents handling) {
-        this.handling = handling;
-        this.capturing = capturing;
-        this.querying = querying;
-        this.proving = proving;
+            EpcisCaptureService epcisCaptureService,
+            EpcisQueryService epcisQueryService,
+            EventProofService eventProofService,
+            OpenEventService openEventService) {
+        this.openEventService = openEventService;
+        this.epcisCaptureService = epcisCaptureService;
+        this.epcisQueryService = epcisQueryService;
+        this.eventProofService = eventProofService;
     }
 
     void addTo(EpcisRoutes routes) {
         routes.add("POST", "capture", this::capture);
         routes.add("GET", "capture", this::list);
         routes.add("GET", "capture/*", call -> call.ok(json(find(call.segment(1)))));
-        routes.add("POST", "capture/*/runs", call -> handle(call, handling::runAgain));
-        routes.add("POST", "capture/*/sales", call -> handle(call, handling::runAsSales));
-        routes.add("POST", "capture/*/dismissals", call -> handle(call, handling::dismiss));
+        routes.add("POST", "capture/*/runs", call -> handle(call, openEventService::runAgain));
+        routes.add("POST", "capture/*/sales", call -> handle(call, openEventService::runAsSales));
+        routes.add("POST", "capture/*/dismissals", call -> handle(call, openEventService::dismiss));
         routes.add("POST", "events", call -> {
-            try (Slots.Slot slot = WAITERS.take()) {
+            try (WorkSlots.Slot slot = WAITERS.take()) {
                 captureOne(call);
             }
         });
         routes.add(
                 "GET",
                 "events/*/proofs",
-                call -> call.list(Optional.of(proving.proofs(call.segment(1)))
+                call -> call.list(Optional.of(eventProofService.proofs(call.segment(1)))
                         .filter(all -> !all.isEmpty())
-                        .orElseThrow(() -> EpcisProblem.notFound("event"))));
+                        .orElseThrow(() -> EpcisException.notFound("event"))));
     }
 
     private void capture(EpcisCall call) throws IOException {
-        Capture.OnError onError = switch (call.header(BEHAVIOUR)) {
-            case "", "rollback" -> Capture.OnError.ROLLBACK;
-            case "proceed" -> Capture.OnError.PROCEED;
-            default -> throw EpcisProblem.invalid(BEHAVIOUR + " is rollback or proceed.");
+        EpcisCapture.OnError onError = switch (call.header(BEHAVIOUR)) {
+            case "", "rollback" -> EpcisCapture.OnError.ROLLBACK;
+            case "proceed" -> EpcisCapture.OnError.PROCEED;
+            default -> throw EpcisException.invalid(BEHAVIOUR + " is rollback or proceed.");
         };
-        Capture capture = capturing.capture(call.body(), onError);
+        EpcisCapture capture = epcisCaptureService.capture(call.body(), onError);
         call.located(HttpServletResponse.SC_ACCEPTED, "/capture/" + capture.id(), json(capture));
     }
 
     private void list(EpcisCall call) throws IOException {
-        List<Capture> some = capturing.list(call.token(), call.perPage());
+        List<EpcisCapture> some = epcisCaptureService.list(call.token(), call.perPage());
         if (some.size() == call.perPage()) {
             call.linkNext(some.getLast().id());
         }
         call.list(some.stream().map(CaptureRoutes::json).toList());
     }
 
-    private Capture find(String id) {
-        return capturing.find(id).orElseThrow(() -> EpcisProblem.notFound("capture"));
+    private EpcisCapture find(String id) {
+        return epcisCaptureService.find(id).orElseThrow(() -> EpcisException.notFound("capture"));
     }
 
     private void captureOne(EpcisCall call) throws IOException {
-        CapturingEvents.OfOneEvent started = capturing.captureOne(call.body());
-        Capture capture = awaited(started.capture());
+        EpcisCaptureService.OfOneEvent started = epcisCaptureService.captureOne(call.body());
+        EpcisCapture capture = awaited(started.capture());
         call.response().setHeader("Link", "<" + EpcisCall.ROOT + "/capture/" + capture.id() + ">; rel=\"monitor\"");
         if (!capture.success()) {
             EventFault first = capture.errors().getFirst();
-            throw new EpcisProblem(EpcisCall.kind(first), first.detail(), capture.errors());
+            throw new EpcisException(EpcisCall.kind(first), first.detail(), capture.errors());
         }
         if (capture.running()) {
-            throw new EpcisProblem(
-                    EpcisProblem.Kind.NOT_YET,
+            throw new EpcisException(
+                    EpcisException.Kind.NOT_YET,
                     "The event is accepted and not final yet. Send it again to learn the outcome; it counts once.");
         }
         call.response()
@@ -109,12 +112,12 @@ public class CaptureRoutes {
         call.located(
                 HttpServletResponse.SC_CREATED,
                 "/events/" + EpcisCall.encoded(started.event()),
-                new DocumentWriter(Syntax.JSON, false, call.now())
-                        .asJson(querying.justCaptured(started.event()).getLast()));
+                new DocumentWriter(EpcisSyntax.JSON, false, call.now())
+                        .asJson(epcisQueryService.justCaptured(started.event()).getLast()));
     }
 
-    private Capture awaited(Capture started) {
-        Capture capture = started;
+    private EpcisCapture awaited(EpcisCapture started) {
+        EpcisCapture capture = started;
         try {
             for (long polls = WAIT_MAX.dividedBy(POLL); polls > 0 && capture.running(); polls--) {
                 Thread.sleep(POLL);
@@ -126,7 +129,7 @@ public class CaptureRoutes {
         return capture;
     }
 
-    private static JsonObject json(Capture capture) {
+    private static JsonObject json(EpcisCapture capture) {
         JsonObjectBuilder json = JsonFactory.object()
                 .add("captureID", capture.id())
                 .add("createdAt", Instant.ofEpochMilli(capture.createdAt()).toString());
@@ -168,8 +171,8 @@ public class CaptureRoutes {
     private void handle(EpcisCall call, Predicate<String> work) throws IOException {
         String id = find(call.segment(1)).id();
         if (!work.test(id)) {
-            throw new EpcisProblem(
-                    EpcisProblem.Kind.EXISTS,
+            throw new EpcisException(
+                    EpcisException.Kind.EXISTS,
                     "The capture is running or has no open events. If you sent them again, the later capture has them.");
         }
         call.located(HttpServletResponse.SC_ACCEPTED, "/capture/" + id, json(find(id)));

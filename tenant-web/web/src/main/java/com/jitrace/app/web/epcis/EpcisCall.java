@@ -1,14 +1,14 @@
 package com.jitrace.app.web.epcis;
 
-import com.jitrace.app.exchange.epcis.capture.Capture;
+import com.jitrace.app.exchange.epcis.capture.EpcisCapture;
 import com.jitrace.app.exchange.epcis.format.DocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisDocument;
-import com.jitrace.app.exchange.epcis.format.EpcisProblem;
+import com.jitrace.app.exchange.epcis.format.EpcisException;
+import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
 import com.jitrace.app.exchange.epcis.format.EventFault;
-import com.jitrace.app.exchange.epcis.format.Namespaces;
-import com.jitrace.app.exchange.epcis.format.Syntax;
+import com.jitrace.app.exchange.epcis.format.ExtensionNamespaces;
+import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
 import com.jitrace.app.exchange.epcis.query.EventPage;
-import com.jitrace.app.exchange.epcis.query.QueryingEvents;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.web.security.Problem;
 import jakarta.json.JsonArrayBuilder;
@@ -59,7 +59,7 @@ record EpcisCall(HttpServletRequest request, HttpServletResponse response, long 
         try {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw new EpcisProblem(EpcisProblem.Kind.QUERY_PARAMETER, "Write a percent sign in an address as %25.");
+            throw new EpcisException(EpcisException.Kind.QUERY_PARAMETER, "Write a percent sign in an address as %25.");
         }
     }
 
@@ -101,9 +101,9 @@ record EpcisCall(HttpServletRequest request, HttpServletResponse response, long 
                 .getOrDefault(PER_PAGE, List.of(String.valueOf(PER_PAGE_DEFAULT)))
                 .getFirst();
         if (!asked.matches("[1-9]\\d{0,8}")) {
-            throw new EpcisProblem(EpcisProblem.Kind.QUERY_PARAMETER, "perPage is a number from 1 on.");
+            throw new EpcisException(EpcisException.Kind.QUERY_PARAMETER, "perPage is a number from 1 on.");
         }
-        return Math.min(Integer.parseInt(asked), QueryingEvents.PAGE_EVENTS_MAX);
+        return Math.min(Integer.parseInt(asked), EpcisQueryService.PAGE_EVENTS_MAX);
     }
 
     void linkNext(String token) {
@@ -120,8 +120,8 @@ record EpcisCall(HttpServletRequest request, HttpServletResponse response, long 
 
     InputStream body() throws IOException {
         if (!header("Content-Type").matches("(?i)(application/(ld\\+)?json|(application|text)/xml)\\s*(;.*)?")) {
-            throw new EpcisProblem(
-                    EpcisProblem.Kind.MEDIA_TYPE, "Send application/json, application/ld+json or application/xml.");
+            throw new EpcisException(
+                    EpcisException.Kind.MEDIA_TYPE, "Send application/json, application/ld+json or application/xml.");
         }
         return request.getInputStream();
     }
@@ -137,8 +137,8 @@ record EpcisCall(HttpServletRequest request, HttpServletResponse response, long 
                 .map(type -> Set.of("", "*/*", "application/*").contains(type) ? "application/json" : type)
                 .filter(Set.of("application/json", "application/ld+json", "application/xml", "text/xml")::contains)
                 .findFirst()
-                .orElseThrow(() -> new EpcisProblem(
-                        EpcisProblem.Kind.NOT_ACCEPTABLE,
+                .orElseThrow(() -> new EpcisException(
+                        EpcisException.Kind.NOT_ACCEPTABLE,
                         "Accept application/json, application/ld+json or application/xml."));
     }
 
@@ -150,13 +150,13 @@ record EpcisCall(HttpServletRequest request, HttpServletResponse response, long 
         send(
                 HttpServletResponse.SC_OK,
                 type,
-                new DocumentWriter(type.endsWith("xml") ? Syntax.XML : Syntax.JSON, links, now)
+                new DocumentWriter(type.endsWith("xml") ? EpcisSyntax.XML : EpcisSyntax.JSON, links, now)
                         .results(query, "", page.events()));
     }
 
     void collection(List<String> members) throws IOException {
         ok(JsonFactory.object()
-                .add("@context", Namespaces.CONTEXT)
+                .add("@context", ExtensionNamespaces.CONTEXT)
                 .add("type", "Collection")
                 .add("member", JsonFactory.array(members))
                 .build());
@@ -179,9 +179,9 @@ record EpcisCall(HttpServletRequest request, HttpServletResponse response, long 
         response.setStatus(HttpServletResponse.SC_NO_CONTENT);
     }
 
-    void refuse(EpcisProblem problem) throws IOException {
-        EpcisProblem.Kind kind = problem.kind();
-        if (kind == EpcisProblem.Kind.NOT_YET || kind == EpcisProblem.Kind.TOO_MANY) {
+    void refuse(EpcisException problem) throws IOException {
+        EpcisException.Kind kind = problem.kind();
+        if (kind == EpcisException.Kind.NOT_YET || kind == EpcisException.Kind.TOO_MANY) {
             response.setHeader("Retry-After", RETRY_SECONDS);
         }
         send(
@@ -194,8 +194,8 @@ record EpcisCall(HttpServletRequest request, HttpServletResponse response, long 
                         .toString());
     }
 
-    static EpcisProblem.Kind kind(EventFault error) {
-        return error.code().equals(Capture.ID_TAKEN) ? EpcisProblem.Kind.EXISTS : EpcisProblem.Kind.INVALID;
+    static EpcisException.Kind kind(EventFault error) {
+        return error.code().equals(EpcisCapture.ID_TAKEN) ? EpcisException.Kind.EXISTS : EpcisException.Kind.INVALID;
     }
 
     static JsonArrayBuilder errors(List<EventFault> faults) {
@@ -207,7 +207,7 @@ record EpcisCall(HttpServletRequest request, HttpServletResponse response, long 
                 .toList());
     }
 
-    private static JsonObjectBuilder problem(EpcisProblem.Kind kind, String detail) {
+    private static JsonObjectBuilder problem(EpcisException.Kind kind, String detail) {
         return JsonFactory.object()
                 .add("type", "epcisException:" + kind.exception())
                 .add("title", Problem.of(kind.status()).title())

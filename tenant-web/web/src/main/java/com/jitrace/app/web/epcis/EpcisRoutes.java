@@ -1,6 +1,6 @@
 package com.jitrace.app.web.epcis;
 
-import com.jitrace.app.exchange.epcis.format.EpcisProblem;
+import com.jitrace.app.exchange.epcis.format.EpcisException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ final class EpcisRoutes {
                 .mapToObj(at -> at % 2 == 0 ? EpcisCall.encoded(path.get(at)) : "*")
                 .collect(Collectors.joining("/")));
         if (methods == null) {
-            throw EpcisProblem.notFound("address");
+            throw EpcisException.notFound("address");
         }
         String method = call.request().getMethod();
         Answer answer = methods.get(method.equals("HEAD") ? "GET" : method);
@@ -37,7 +37,8 @@ final class EpcisRoutes {
         if (method.equals("OPTIONS")) {
             call.noContent();
         } else if (answer == null) {
-            throw new EpcisProblem(EpcisProblem.Kind.METHOD, "See the Allow header for the methods of this address.");
+            throw new EpcisException(
+                    EpcisException.Kind.METHOD, "See the Allow header for the methods of this address.");
         } else {
             answer.to(call);
         }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.epcis;
 
 import com.jitrace.app.exchange.epcis.format.DocumentLimits;
-import com.jitrace.app.exchange.epcis.format.EpcisProblem;
+import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.inject.Inject;
@@ -42,11 +42,11 @@ public class EpcisServlet extends HttpServlet {
             SignedIn unused = unitOfWork.user();
             agreeOnVersion(call);
             if (call.header("Upgrade").equalsIgnoreCase("websocket")) {
-                throw new EpcisProblem(
-                        EpcisProblem.Kind.SUBSCRIPTION, "WebSockets are not served. Subscribe with a webhook.");
+                throw new EpcisException(
+                        EpcisException.Kind.SUBSCRIPTION, "WebSockets are not served. Subscribe with a webhook.");
             }
             routes.answer(call);
-        } catch (EpcisProblem problem) {
+        } catch (EpcisException problem) {
             call.refuse(problem);
         }
     }
@@ -65,8 +65,8 @@ public class EpcisServlet extends HttpServlet {
             if (!call.header(standard + "-Version").matches("|2(\\.0.*)?" + older)
                     || !call.header(standard + "-Min").matches("|1(\\..*)?|2(\\.0.*)?")
                     || !call.header(standard + "-Max").matches("|[2-9].*" + older)) {
-                throw new EpcisProblem(
-                        EpcisProblem.Kind.NOT_ACCEPTABLE, "Version 2.0 is served, and 1.2 for the capture of XML.");
+                throw new EpcisException(
+                        EpcisException.Kind.NOT_ACCEPTABLE, "Version 2.0 is served, and 1.2 for the capture of XML.");
             }
         }
     }

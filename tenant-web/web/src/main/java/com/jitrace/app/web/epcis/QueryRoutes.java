@@ -1,13 +1,13 @@
 package com.jitrace.app.web.epcis;
 
 import com.jitrace.app.exchange.epcis.format.DocumentWriter;
-import com.jitrace.app.exchange.epcis.format.EpcisProblem;
+import com.jitrace.app.exchange.epcis.format.EpcisException;
+import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
 import com.jitrace.app.exchange.epcis.query.EventPage;
 import com.jitrace.app.exchange.epcis.query.EventQuery;
-import com.jitrace.app.exchange.epcis.query.NamingQueries;
-import com.jitrace.app.exchange.epcis.query.QueryingEvents;
+import com.jitrace.app.exchange.epcis.query.NamedQueryService;
 import com.jitrace.app.exchange.epcis.store.IndexedField;
-import com.jitrace.app.exchange.epcis.subscription.SubscribingToQueries;
+import com.jitrace.app.exchange.epcis.subscription.EpcisSubscriptionService;
 import com.jitrace.app.json.JsonFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -35,15 +35,18 @@ public class QueryRoutes {
             new Resource("readPoints", "EQ_readPoint", IndexedField.READ_POINT),
             new Resource("dispositions", "EQ_disposition", IndexedField.DISPOSITION));
 
-    private final QueryingEvents querying;
-    private final NamingQueries queries;
-    private final SubscribingToQueries subscribing;
+    private final EpcisQueryService epcisQueryService;
+    private final NamedQueryService namedQueryService;
+    private final EpcisSubscriptionService epcisSubscriptionService;
 
     @Inject
-    QueryRoutes(QueryingEvents querying, NamingQueries queries, SubscribingToQueries subscribing) {
-        this.querying = querying;
-        this.queries = queries;
-        this.subscribing = subscribing;
+    QueryRoutes(
+            EpcisQueryService epcisQueryService,
+            NamedQueryService namedQueryService,
+            EpcisSubscriptionService epcisSubscriptionService) {
+        this.epcisQueryService = epcisQueryService;
+        this.namedQueryService = namedQueryService;
+        this.epcisSubscriptionService = epcisSubscriptionService;
     }
 
     void addTo(EpcisRoutes routes) {
@@ -73,12 +76,13 @@ public class QueryRoutes {
         routes.add(
                 "GET",
                 "queries",
-                call -> call.list(queries.all().stream().map(QueryRoutes::json).toList()));
+                call -> call.list(
+                        namedQueryService.all().stream().map(QueryRoutes::json).toList()));
         routes.add("POST", "queries", this::save);
-        routes.add("GET", "queries/*", call -> call.ok(json(queries.named(call.segment(1)))));
+        routes.add("GET", "queries/*", call -> call.ok(json(namedQueryService.named(call.segment(1)))));
         routes.add("DELETE", "queries/*", call -> {
-            subscribing.endAllIfAdministrator(call.segment(1));
-            queries.delete(call.segment(1));
+            epcisSubscriptionService.endAllIfAdministrator(call.segment(1));
+            namedQueryService.delete(call.segment(1));
             call.noContent();
         });
         routes.add(
@@ -87,15 +91,16 @@ public class QueryRoutes {
                 call -> events(
                         call,
                         call.segment(1),
-                        EventQuery.parameters(queries.named(call.segment(1)).definition())));
-        routes.add("GET", "queries/*/subscriptions", call -> call.list(subscribing.all(call.segment(1))));
+                        EventQuery.parameters(
+                                namedQueryService.named(call.segment(1)).definition())));
+        routes.add("GET", "queries/*/subscriptions", call -> call.list(epcisSubscriptionService.all(call.segment(1))));
         routes.add("POST", "queries/*/subscriptions", this::subscribe);
         routes.add(
                 "GET",
                 "queries/*/subscriptions/*",
-                call -> call.ok(subscribing.find(call.segment(1), call.segment(3))));
+                call -> call.ok(epcisSubscriptionService.find(call.segment(1), call.segment(3))));
         routes.add("DELETE", "queries/*/subscriptions/*", call -> {
-            subscribing.unsubscribe(call.segment(1), call.segment(3));
+            epcisSubscriptionService.unsubscribe(call.segment(1), call.segment(3));
             call.noContent();
         });
     }
@@ -103,23 +108,23 @@ public class QueryRoutes {
     private void events(EpcisCall call, String name, Map<String, List<String>> preset) throws IOException {
         Map<String, List<String>> parameters = call.query();
         if (!Collections.disjoint(parameters.keySet(), preset.keySet())) {
-            throw new EpcisProblem(
-                    EpcisProblem.Kind.QUERY_PARAMETER, "This address sets " + preset.keySet() + " itself.");
+            throw new EpcisException(
+                    EpcisException.Kind.QUERY_PARAMETER, "This address sets " + preset.keySet() + " itself.");
         }
         parameters.putAll(preset);
-        call.results(name, querying.page(parameters, call.token(), call.perPage()));
+        call.results(name, epcisQueryService.page(parameters, call.token(), call.perPage()));
     }
 
     private void event(EpcisCall call) throws IOException {
-        List<DocumentWriter.Dated> found = querying.withId(call.segment(1));
+        List<DocumentWriter.Dated> found = epcisQueryService.withId(call.segment(1));
         if (found.isEmpty()) {
-            throw EpcisProblem.notFound("event");
+            throw EpcisException.notFound("event");
         }
         call.results(SIMPLE, new EventPage(found, Optional.empty()));
     }
 
     private void values(EpcisCall call, IndexedField field) throws IOException {
-        List<String> some = querying.values(field, call.token(), call.perPage());
+        List<String> some = epcisQueryService.values(field, call.token(), call.perPage());
         if (some.size() == call.perPage()) {
             call.linkNext(some.getLast());
         }
@@ -129,21 +134,21 @@ public class QueryRoutes {
     private void save(EpcisCall call) throws IOException {
         JsonObject request = call.object();
         if (!(request.get("query") instanceof JsonObject definition)) {
-            throw EpcisProblem.invalid("Send a name, and the parameters as the object query.");
+            throw EpcisException.invalid("Send a name, and the parameters as the object query.");
         }
-        NamingQueries.NamedQuery saved = queries.save(request.getString("name", ""), definition);
+        NamedQueryService.NamedQuery saved = namedQueryService.save(request.getString("name", ""), definition);
         call.located(HttpServletResponse.SC_CREATED, "/queries/" + saved.name(), json(saved));
     }
 
     private void subscribe(EpcisCall call) throws IOException {
-        JsonObject made = subscribing.subscribe(call.segment(1), call.object());
+        JsonObject made = epcisSubscriptionService.subscribe(call.segment(1), call.object());
         call.located(
                 HttpServletResponse.SC_CREATED,
                 "/queries/" + call.segment(1) + "/subscriptions/" + made.getString("subscriptionID"),
                 made);
     }
 
-    private static JsonObject json(NamingQueries.NamedQuery query) {
+    private static JsonObject json(NamedQueryService.NamedQuery query) {
         return JsonFactory.object()
                 .add("name", query.name())
                 .add("query", query.definition())

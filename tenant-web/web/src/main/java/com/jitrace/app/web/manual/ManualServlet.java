@@ -2,8 +2,8 @@ package com.jitrace.app.web.manual;
 
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.security.Answering;
 import com.jitrace.app.web.security.Problem;
+import com.jitrace.app.web.security.ProblemWriter;
 import com.jitrace.app.web.security.Refusal;
 import com.jitrace.app.web.template.Templates;
 import jakarta.inject.Inject;
@@ -45,7 +45,7 @@ public class ManualServlet extends HttpServlet {
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
             response.setHeader("Location", ManualTopics.INDEX);
         } else if (file.isEmpty()) {
-            Answering.answer(request, response, Refusal.of(Problem.of(404)));
+            ProblemWriter.answer(request, response, Refusal.of(Problem.of(404)));
         } else if (path.endsWith(".md")) {
             ManualPage page = pages.computeIfAbsent(path, absent -> render(path, file.get()));
             Texts text = Texts.in(path.startsWith("/docs/zh/") ? Language.CHINESE : Language.ENGLISH);

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** Whether each database server answers. Readiness knows only the first one. */
 @ApplicationScoped
-class DatabaseGauges implements Measures {
+class DatabaseGauges implements MetricSource {
     private final DatabaseServers servers;
 
     @Inject
@@ -20,16 +20,16 @@ class DatabaseGauges implements Measures {
 
     @Override
     public void register(PrometheusRegistry registry) {
-        Map<Integer, BoundedReading<Boolean>> probes = servers.logins().keySet().stream()
+        Map<Integer, BoundedMetricReader<Boolean>> probes = servers.logins().keySet().stream()
                 .collect(Collectors.toMap(
-                        server -> server, server -> new BoundedReading<>(() -> DatabaseServers.answers(server))));
+                        server -> server, server -> new BoundedMetricReader<>(() -> DatabaseServers.answers(server))));
         GaugeWithCallback.builder()
                 .name("jitrace_database_up")
                 .help("1 while the database server answers")
                 .labelNames("server")
                 .callback(gauge -> {
                     // all at once, so that several frozen servers do not make the scrape time out
-                    probes.values().forEach(BoundedReading::begin);
+                    probes.values().forEach(BoundedMetricReader::begin);
                     probes.forEach(
                             (server, probe) -> gauge.call(probe.await().orElse(false) ? 1 : 0, server.toString()));
                 })

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.monitoring;
 
-import com.jitrace.app.governance.customer.EndingLicences;
+import com.jitrace.app.governance.customer.ExpiringLicenceFinder;
 import com.jitrace.app.organisation.background.BackgroundExecutor;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -14,19 +14,19 @@ import java.util.logging.Logger;
 
 /** How many brands need a further licence. */
 @ApplicationScoped
-class LicenceGauges implements Measures {
+class LicenceGauges implements MetricSource {
     private static final Logger LOG = Logger.getLogger(LicenceGauges.class.getName());
     private static final long READ_EACH_MILLIS = 60_000;
 
-    private volatile Optional<List<EndingLicences.LicenceEnd>> known = Optional.empty();
+    private volatile Optional<List<ExpiringLicenceFinder.LicenceEnd>> known = Optional.empty();
     private volatile long readAt;
-    private final EndingLicences licences;
+    private final ExpiringLicenceFinder expiringLicenceFinder;
     private final BackgroundExecutor background;
     private final Clock clock;
 
     @Inject
-    LicenceGauges(EndingLicences licences, BackgroundExecutor background, Clock clock) {
-        this.licences = licences;
+    LicenceGauges(ExpiringLicenceFinder expiringLicenceFinder, BackgroundExecutor background, Clock clock) {
+        this.expiringLicenceFinder = expiringLicenceFinder;
         this.background = background;
         this.clock = clock;
     }
@@ -47,7 +47,7 @@ class LicenceGauges implements Measures {
     }
 
     /** Read in the background, because the other metrics must be answered while the database is away. */
-    private Optional<List<EndingLicences.LicenceEnd>> latest() {
+    private Optional<List<ExpiringLicenceFinder.LicenceEnd>> latest() {
         if (Math.abs(clock.millis() - readAt) >= READ_EACH_MILLIS) {
             readAt = clock.millis();
             background.execute(this::read);
@@ -57,7 +57,7 @@ class LicenceGauges implements Measures {
 
     private void read() {
         try {
-            known = Optional.of(licences.all());
+            known = Optional.of(expiringLicenceFinder.all());
         } catch (RuntimeException e) {
             known = Optional.empty();
             LOG.log(Level.WARNING, "the ending licences could not be counted", e);

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.monitoring;
 
-import com.jitrace.app.organisation.mail.SendingMail;
+import com.jitrace.app.organisation.mail.MailWorker;
 import com.jitrace.app.restore.BackupState;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -13,35 +13,35 @@ import java.util.function.Supplier;
 
 /** Readiness, backups and the mail queue. */
 @ApplicationScoped
-class OperatingGauges implements Measures {
+class OperatingGauges implements MetricSource {
 
-    private final HealthAnswers health;
+    private final HealthResponses healthResponses;
     private final BackupState backups;
-    private final SendingMail mail;
+    private final MailWorker mailWorker;
     private final Clock clock;
 
     @Inject
-    OperatingGauges(HealthAnswers health, BackupState backups, SendingMail mail, Clock clock) {
-        this.health = health;
+    OperatingGauges(HealthResponses healthResponses, BackupState backups, MailWorker mailWorker, Clock clock) {
+        this.healthResponses = healthResponses;
         this.backups = backups;
-        this.mail = mail;
+        this.mailWorker = mailWorker;
         this.clock = clock;
     }
 
     @Override
     public void register(PrometheusRegistry registry) {
-        BoundedReading<HealthAnswers.State> state = new BoundedReading<>(health::state);
-        BoundedReading<SendingMail.Backlog> backlog = new BoundedReading<>(mail::backlog);
+        BoundedMetricReader<HealthResponses.State> state = new BoundedMetricReader<>(healthResponses::state);
+        BoundedMetricReader<MailWorker.Backlog> backlog = new BoundedMetricReader<>(mailWorker::backlog);
         gauge(
                 registry,
                 "jitrace_ready",
                 "1 while requests can be served",
-                () -> Optional.of(state.get().equals(Optional.of(HealthAnswers.State.READY)) ? 1L : 0L));
+                () -> Optional.of(state.get().equals(Optional.of(HealthResponses.State.READY)) ? 1L : 0L));
         gauge(
                 registry,
                 "jitrace_starting",
                 "1 while the start prepares the databases",
-                () -> Optional.of(state.get().equals(Optional.of(HealthAnswers.State.STARTING)) ? 1L : 0L));
+                () -> Optional.of(state.get().equals(Optional.of(HealthResponses.State.STARTING)) ? 1L : 0L));
         gauge(
                 registry,
                 "jitrace_backup_age_seconds",
@@ -57,7 +57,7 @@ class OperatingGauges implements Measures {
                 registry,
                 "jitrace_mail_waiting",
                 "Letters that have not left",
-                () -> backlog.get().map(SendingMail.Backlog::letters));
+                () -> backlog.get().map(MailWorker.Backlog::letters));
         gauge(
                 registry,
                 "jitrace_mail_lag_seconds",

@@ -8,7 +8,7 @@ import jakarta.inject.Inject;
 
 /** The faults of industry packs on this web node, by pack and method. */
 @ApplicationScoped
-class PackGauges implements Measures {
+class PackGauges implements MetricSource {
     private final PackRunner runner;
 
     @Inject

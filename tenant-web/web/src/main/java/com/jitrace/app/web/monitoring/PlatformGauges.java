@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** What the platform is at, read at each question. */
 @ApplicationScoped
-class PlatformGauges implements Measures {
+class PlatformGauges implements MetricSource {
     private static final double MILLIS_PER_SECOND = 1_000;
 
     private final ChainGateway chain;

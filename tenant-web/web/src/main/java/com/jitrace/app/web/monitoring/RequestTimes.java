@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** How long requests take, by the part of the platform that answers. */
 @ApplicationScoped
-public class RequestTimes implements Measures {
+public class RequestTimes implements MetricSource {
     private static final Map<String, String> AREAS = Map.of(
             "01", "verdict",
             "c", "verdict",

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Counts the requests that are being answered. A stop of the application waits for them, and refuses new ones. */
 @Singleton
-public class RequestsInFlight implements Measures {
+public class RequestsInFlight implements MetricSource {
     private static final long FINISH_MILLIS_MAX = 10_000;
 
     /** Enough for a connection that was just accepted to bring its request, and for the last answer to leave. */

@@ -13,7 +13,7 @@ import java.util.function.ToDoubleFunction;
 
 /** The background work of this web node, by kind. */
 @ApplicationScoped
-class WorkGauges implements Measures {
+class WorkGauges implements MetricSource {
     private static final double MILLIS_PER_SECOND = 1_000;
 
     private final WorkRunner runner;

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.resolver.Linking;
+import com.jitrace.app.consumer.resolver.DigitalLinkResolver;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.HiddenCodeLink;
 import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.governance.branddomain.ServedDomains;
-import com.jitrace.app.governance.branddomain.ServedDomains.ServedDomain;
+import com.jitrace.app.governance.branddomain.ServedDomainCache;
+import com.jitrace.app.governance.branddomain.ServedDomainCache.ServedDomain;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import com.jitrace.app.web.security.Problem;
@@ -53,23 +53,23 @@ public class BrandDomainFilter implements Filter {
             "Not a code of this brand",
             "This address answers only for the codes of its own brand."));
 
-    private final ServedDomains domains;
+    private final ServedDomainCache servedDomainCache;
     private final BatchOwnerRepository batchOwnerRepository;
-    private final Linking linking;
+    private final DigitalLinkResolver digitalLinkResolver;
     private final BaseUrl platform;
-    private final VendorCodes vendorCodes;
+    private final VendorCodeLookup vendorCodeLookup;
 
     @Inject
     public BrandDomainFilter(
-            ServedDomains domains,
+            ServedDomainCache servedDomainCache,
             BatchOwnerRepository batchOwnerRepository,
-            Linking linking,
+            DigitalLinkResolver digitalLinkResolver,
             BaseUrl platform,
-            VendorCodes vendorCodes) {
-        this.vendorCodes = vendorCodes;
-        this.domains = domains;
+            VendorCodeLookup vendorCodeLookup) {
+        this.vendorCodeLookup = vendorCodeLookup;
+        this.servedDomainCache = servedDomainCache;
         this.batchOwnerRepository = batchOwnerRepository;
-        this.linking = linking;
+        this.digitalLinkResolver = digitalLinkResolver;
         this.platform = platform;
     }
 
@@ -91,7 +91,7 @@ public class BrandDomainFilter implements Filter {
         Optional<String> elsewhere = Optional.ofNullable(request.getHeader("Host"))
                 .filter(host -> (READS.contains(request.getMethod()) || path.startsWith(HiddenCodeLink.PATH))
                         && (isPublic(path) || !NEVER_A_LINK.matcher(path).lookingAt()))
-                .flatMap(host -> domains.find(withoutPort(host)))
+                .flatMap(host -> servedDomainCache.find(withoutPort(host)))
                 .flatMap(domain -> ofVendor(request, path, domain)
                         .or(() -> isPublic(path)
                                 ? admit(request, path, domain).map(there -> platform + there)
@@ -108,7 +108,7 @@ public class BrandDomainFilter implements Filter {
         try {
             return isPublic(path) && !path.startsWith("/c/")
                     ? Optional.empty()
-                    : vendorCodes.redirect(domain, request.getRequestURI(), request.getQueryString());
+                    : vendorCodeLookup.redirect(domain, request.getRequestURI(), request.getQueryString());
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "the serials under " + domain.name() + " could not be read", e);
             request.setAttribute(SecurityFilter.BRAND_DOMAIN, domain);
@@ -121,15 +121,15 @@ public class BrandDomainFilter implements Filter {
         return path.isEmpty()
                 || SERVED.matcher(path).matches()
                 || AT_PLATFORM.matcher(path).matches()
-                || path.equals(ServedDomains.TEST_PATH);
+                || path.equals(ServedDomainCache.TEST_PATH);
     }
 
     /** Returns the path at the platform if the request belongs there. */
     private Optional<String> admit(HttpServletRequest request, String path, ServedDomain domain) {
         request.setAttribute(SecurityFilter.BRAND_DOMAIN, domain);
         try {
-            if (path.equals(ServedDomains.TEST_PATH)) {
-                domains.noteReached(domain);
+            if (path.equals(ServedDomainCache.TEST_PATH)) {
+                servedDomainCache.noteReached(domain);
                 return Optional.of("/console/domain.xhtml");
             } else if (brandsNamed(request, path).anyMatch(brand -> !brand.equals(domain.brand()))) {
                 request.setAttribute(SecurityFilter.REFUSED, OTHER_BRAND);
@@ -153,7 +153,7 @@ public class BrandDomainFilter implements Filter {
         if (path.startsWith(HiddenCodeLink.PATH)) {
             return LabelText.code(path).flatMap(code -> batchOwnerRepository.owner(code.ref())).stream();
         }
-        Optional<OrganisationId> ofCode = Address.ofPath(
+        Optional<OrganisationId> ofCode = ItemPageAddress.ofPath(
                         BEFORE_CODE.matcher(request.getRequestURI()).replaceFirst(""))
                 .flatMap(address -> Code.read(address.serial()).or(() -> LabelText.code(address.serial())))
                 .flatMap(code -> batchOwnerRepository.owner(code.ref()));
@@ -162,11 +162,12 @@ public class BrandDomainFilter implements Filter {
             return ofCode.stream();
         }
         return Stream.concat(
-                ofCode.stream(), Gtin.read(product.group(1)).map(Gtin::value).flatMap(linking::brandOf).stream());
+                ofCode.stream(),
+                Gtin.read(product.group(1)).map(Gtin::value).flatMap(digitalLinkResolver::brandOf).stream());
     }
 
     private static boolean asksForLinks(HttpServletRequest request) {
         return request.getParameter("linkType") != null
-                || Objects.requireNonNullElse(request.getHeader("Accept"), "").contains(LinkAnswers.LINKSET);
+                || Objects.requireNonNullElse(request.getHeader("Accept"), "").contains(DigitalLinkResponses.LINKSET);
     }
 }

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.verification.FindingShops;
 import com.jitrace.app.consumer.verification.PackContent;
+import com.jitrace.app.consumer.verification.ShopQueries;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.goods.catalogue.Translation;
+import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.template.PackPanel;
@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 public final class DetailsSection {
     private final Verdict verdict;
     private final Texts text;
-    private final Wording wording;
+    private final VerdictWording wording;
     private final List<PackDescription> packs;
     private final boolean hasLegalLabel;
-    private final FindingShops.Shops shops;
+    private final ShopQueries.Shops shops;
 
-    DetailsSection(Verdict verdict, Texts text, Wording wording, PackContent content, FindingShops.Shops shops) {
+    DetailsSection(Verdict verdict, Texts text, VerdictWording wording, PackContent content, ShopQueries.Shops shops) {
         this.shops = shops;
         this.verdict = verdict;
         this.text = text;
@@ -82,8 +82,8 @@ public final class DetailsSection {
 
     private List<ItemPage.Fact> corrections(ProductData then, ProductData now) {
         List<ItemPage.Fact> facts = new ArrayList<>();
-        Translation before = then.words(text);
-        Translation after = now.words(text);
+        ProductTexts before = then.words(text);
+        ProductTexts after = now.words(text);
         addIfChanged(facts, text.say("fact.product"), before.name(), after.name());
         addIfChanged(facts, text.say("product.field.description"), before.description(), after.description());
         for (PackDescription pack : packs) {

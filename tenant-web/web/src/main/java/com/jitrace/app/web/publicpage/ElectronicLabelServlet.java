@@ -1,8 +1,8 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.resolver.Linking;
+import com.jitrace.app.consumer.resolver.DigitalLinkResolver;
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.goods.context.ElectronicLabels;
+import com.jitrace.app.goods.context.ElectronicLabelFinder;
 import com.jitrace.app.goods.context.LabelAddress;
 import com.jitrace.app.web.template.Templates;
 import jakarta.inject.Inject;
@@ -19,30 +19,32 @@ import java.util.Optional;
 public class ElectronicLabelServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient Linking linking;
-    private final transient ElectronicLabels labels;
+    private final transient DigitalLinkResolver digitalLinkResolver;
+    private final transient ElectronicLabelFinder electronicLabelFinder;
     private final transient Templates templates;
 
     @Inject
-    public ElectronicLabelServlet(Linking linking, ElectronicLabels labels, Templates templates) {
-        this.linking = linking;
-        this.labels = labels;
+    public ElectronicLabelServlet(
+            DigitalLinkResolver digitalLinkResolver, ElectronicLabelFinder electronicLabelFinder, Templates templates) {
+        this.digitalLinkResolver = digitalLinkResolver;
+        this.electronicLabelFinder = electronicLabelFinder;
         this.templates = templates;
     }
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.setHeader("Vary", "Accept-Language");
-        Optional<ElectronicLabels.Editions> label = Optional.ofNullable(request.getPathInfo())
+        Optional<ElectronicLabelFinder.Editions> label = Optional.ofNullable(request.getPathInfo())
                 .flatMap(path -> Gtin.read(path.substring(1)))
                 .map(Gtin::value)
-                .flatMap(gtin -> linking.brandOf(gtin)
-                        .map(brand -> labels.find(
+                .flatMap(gtin -> digitalLinkResolver
+                        .brandOf(gtin)
+                        .map(brand -> electronicLabelFinder.find(
                                 brand, LabelAddress.read(gtin, request::getParameter), ItemServlet.languages(request))))
                 .filter(found -> !found.all().isEmpty());
         if (label.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
-        } else if (label.get().all().stream().anyMatch(ElectronicLabels.Edition::failed)) {
+        } else if (label.get().all().stream().anyMatch(ElectronicLabelFinder.Edition::failed)) {
             response.sendError(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
         } else {
             templates.answer(

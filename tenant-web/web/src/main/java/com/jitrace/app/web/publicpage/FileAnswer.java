@@ -1,8 +1,8 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.goods.media.Content;
+import com.jitrace.app.goods.media.MediaContent;
 import com.jitrace.app.goods.media.MediaFile;
-import com.jitrace.app.goods.media.kind.Kind;
+import com.jitrace.app.goods.media.kind.MediaKind;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -16,10 +16,10 @@ final class FileAnswer {
     private static final int NAME_CHARACTERS = 12;
 
     private final MediaFile file;
-    private final Content content;
+    private final MediaContent content;
     private final String cacheControl;
 
-    FileAnswer(MediaFile file, Content content, String cacheControl) {
+    FileAnswer(MediaFile file, MediaContent content, String cacheControl) {
         this.cacheControl = cacheControl;
         this.file = file;
         this.content = content;
@@ -39,7 +39,7 @@ final class FileAnswer {
         response.setContentType(file.kind().mediaType());
         response.setHeader(
                 "Content-Disposition",
-                (file.kind() == Kind.PDF ? "attachment" : "inline") + "; filename=\"jitrace-"
+                (file.kind() == MediaKind.PDF ? "attachment" : "inline") + "; filename=\"jitrace-"
                         + file.hash().substring(0, NAME_CHARACTERS) + "."
                         + file.kind().ending() + "\"");
         boolean changed =

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.ownership.OwnableItems;
-import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.ownership.OwnableItemFinder;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.code.HiddenCodeLink;
 import com.jitrace.app.goods.code.LabelText;
@@ -25,20 +25,24 @@ public class HiddenCodeServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient OwnableItems items;
+    private final transient OwnableItemFinder ownableItemFinder;
     private final transient HiddenCodeForm form;
     private final transient HiddenCodeCookies cookies;
-    private final transient GuessDesk guesses;
-    private final transient PageMaker pages;
+    private final transient ProofOfWorkGuard proofOfWorkGuard;
+    private final transient ItemPageBuilder itemPageBuilder;
 
     @Inject
     public HiddenCodeServlet(
-            OwnableItems items, HiddenCodeForm form, HiddenCodeCookies cookies, GuessDesk guesses, PageMaker pages) {
-        this.items = items;
+            OwnableItemFinder ownableItemFinder,
+            HiddenCodeForm form,
+            HiddenCodeCookies cookies,
+            ProofOfWorkGuard proofOfWorkGuard,
+            ItemPageBuilder itemPageBuilder) {
+        this.ownableItemFinder = ownableItemFinder;
         this.form = form;
         this.cookies = cookies;
-        this.guesses = guesses;
-        this.pages = pages;
+        this.proofOfWorkGuard = proofOfWorkGuard;
+        this.itemPageBuilder = itemPageBuilder;
     }
 
     @Override
@@ -64,16 +68,16 @@ public class HiddenCodeServlet extends HttpServlet {
 
     /** The answer is the same for any code, so that it helps nobody to guess one. */
     private void follow(HiddenCodeLink link, HttpServletRequest request, HttpServletResponse response) {
-        Visit visit = ItemServlet.visit(request);
+        PageVisit visit = ItemServlet.visit(request);
         if (visit.person()) {
-            items.findIfReachable(link.code().value()).ifPresent(item -> form.noteScan(item, link, visit));
+            ownableItemFinder.findIfReachable(link.code().value()).ifPresent(item -> form.noteScan(item, link, visit));
         }
         cookies.keep(link, response);
         cookies.prepareBrowser(request, response);
         String language = request.getParameter("lang") == null
                 ? ""
                 : "?lang=" + ItemServlet.chosen(request).tag();
-        redirect(response, new Address(Optional.empty(), link.code().value()).path() + language);
+        redirect(response, new ItemPageAddress(Optional.empty(), link.code().value()).path() + language);
     }
 
     @Override
@@ -85,13 +89,16 @@ public class HiddenCodeServlet extends HttpServlet {
         }
         Verdict before = item.get().verdict();
         boolean opens = before.standing().seal().isIntact();
-        Visit visit = ItemServlet.visit(request);
+        PageVisit visit = ItemServlet.visit(request);
         if (opens) {
             visit = visit.withBrowser(cookies.rememberBrowser(request, response));
         }
         HiddenCodeForm.Attempt attempt = form.submit(item.get(), asked(request), visit, request);
         Verdict after = opens
-                ? items.findIfReachable(before.code()).map(OwnableItem::verdict).orElse(before)
+                ? ownableItemFinder
+                        .findIfReachable(before.code())
+                        .map(OwnableItem::verdict)
+                        .orElse(before)
                 : before;
         show(after.seenIn(visit.browserSecret()), attempt, request, response);
     }
@@ -99,9 +106,9 @@ public class HiddenCodeServlet extends HttpServlet {
     /** Empty when the request has been answered. */
     private Optional<OwnableItem> find(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        Optional<Address> address = address(request.getRequestURI());
-        Optional<OwnableItem> item = address.flatMap(named -> items.find(named.serial()));
-        if (item.isEmpty() && (address.isEmpty() || !guesses.turnedAway(request, response, address.get()))) {
+        Optional<ItemPageAddress> address = address(request.getRequestURI());
+        Optional<OwnableItem> item = address.flatMap(named -> ownableItemFinder.find(named.serial()));
+        if (item.isEmpty() && (address.isEmpty() || !proofOfWorkGuard.turnedAway(request, response, address.get()))) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
         }
         return item;
@@ -110,7 +117,7 @@ public class HiddenCodeServlet extends HttpServlet {
     private void show(
             Verdict verdict, HiddenCodeForm.Attempt attempt, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        ItemPage page = pages.page(verdict, asked(request), List.of());
+        ItemPage page = itemPageBuilder.page(verdict, asked(request), List.of());
         boolean nothingToDo = verdict.unsealing().isPresent()
                 && attempt.voucher().isEmpty()
                 && page.productSection().offer().isEmpty();
@@ -122,7 +129,7 @@ public class HiddenCodeServlet extends HttpServlet {
                     page.path() + page.inLanguage(page.text().language().tag()));
         } else {
             response.setStatus(attempt.status());
-            pages.answer(page, attempt, request, response);
+            itemPageBuilder.answer(page, attempt, request, response);
         }
     }
 
@@ -131,10 +138,10 @@ public class HiddenCodeServlet extends HttpServlet {
                 address(request.getRequestURI()).orElseThrow(), "", ItemServlet.texts(request), request::getParameter);
     }
 
-    private static Optional<Address> address(String path) {
+    private static Optional<ItemPageAddress> address(String path) {
         return path.startsWith(HiddenCodeLink.PATH)
-                ? LabelText.code(path).map(code -> new Address(Optional.empty(), code.value()))
-                : Address.ofPath(path.replaceFirst("^/voucher", ""));
+                ? LabelText.code(path).map(code -> new ItemPageAddress(Optional.empty(), code.value()))
+                : ItemPageAddress.ofPath(path.replaceFirst("^/voucher", ""));
     }
 
     private static void redirect(HttpServletResponse response, String location) {

@@ -4,14 +4,14 @@ import com.jitrace.app.consumer.page.BrandContent;
 import com.jitrace.app.consumer.pagefact.PageFact;
 import com.jitrace.app.consumer.verification.PackContent;
 import com.jitrace.app.consumer.verification.PlaceWording;
-import com.jitrace.app.consumer.verification.Samples;
-import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.SampleVerdicts;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.extension.ShownSection;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.goods.catalogue.Translation;
+import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.goods.transport.EndedTransportQueries.LastPosition;
 import com.jitrace.app.text.Texts;
 import java.util.ArrayList;
@@ -21,17 +21,17 @@ import java.util.Set;
 
 /** A verdict's page in one language, for the template: the verdict and the product that it is about, and the sections below them. */
 public final class ItemPage {
-    private static final Set<State> PLACE_MATTERS =
-            Set.of(State.OPEN, State.MATCH, State.MISMATCH, State.SOLD, State.REPEATED);
+    private static final Set<VerdictState> PLACE_MATTERS = Set.of(
+            VerdictState.OPEN, VerdictState.MATCH, VerdictState.MISMATCH, VerdictState.SOLD, VerdictState.REPEATED);
 
     private final Verdict verdict;
     private final Texts text;
-    private final Wording wording;
+    private final VerdictWording wording;
     private final PageRequest asked;
     private final ReaderPlaceForm place;
     private final PackContent packs;
     private final BrandContent brand;
-    private final Optional<Translation> productWords;
+    private final Optional<ProductTexts> productWords;
     private final List<Shown> pictures;
     private final Optional<LastPosition> lastPosition;
 
@@ -49,7 +49,7 @@ public final class ItemPage {
         this.brand = brand;
         this.verdict = verdict;
         this.text = asked.text();
-        this.wording = new Wording(verdict, text);
+        this.wording = new VerdictWording(verdict, text);
         this.asked = asked;
         this.place = new ReaderPlaceForm(asked, verdict.comparison().country());
         this.packs = packs;
@@ -162,7 +162,7 @@ public final class ItemPage {
     }
 
     public String title() {
-        return productWords.map(Translation::name).orElseGet(() -> text.say("page.code", verdict.code()));
+        return productWords.map(ProductTexts::name).orElseGet(() -> text.say("page.code", verdict.code()));
     }
 
     public String brandName() {
@@ -188,7 +188,7 @@ public final class ItemPage {
 
     /** The brand's description of the product, for comparison with the item. */
     public String description() {
-        return productWords.map(Translation::description).orElse("");
+        return productWords.map(ProductTexts::description).orElse("");
     }
 
     public List<Shown> pictures() {
@@ -206,7 +206,7 @@ public final class ItemPage {
 
     private Shown shown(String hash, String description) {
         // a previewed product may have no codes yet, and so no public address for its pictures
-        if (verdict.code().equals(Samples.CODE)) {
+        if (verdict.code().equals(SampleVerdicts.CODE)) {
             String inConsole = "/console/picture?hash=" + hash;
             return new Shown(inConsole, inConsole, description);
         }
@@ -229,9 +229,11 @@ public final class ItemPage {
     }
 
     /** Documents and videos; those in the page's language come first. */
-    public List<Enclosed> files() {
+    public List<PageMediaFile> files() {
         String ref = verdict.item().map(item -> item.ref()).orElse("");
-        return verdict.product().map(sheet -> Enclosed.of(sheet, ref, text)).orElse(List.of());
+        return verdict.product()
+                .map(sheet -> PageMediaFile.of(sheet, ref, text))
+                .orElse(List.of());
     }
 
     /** The address of the page's first picture. */
@@ -240,16 +242,16 @@ public final class ItemPage {
     }
 
     public List<String> signs() {
-        return productWords.map(Translation::signs).orElse(List.of());
+        return productWords.map(ProductTexts::signs).orElse(List.of());
     }
 
-    public Comparing comparing() {
-        return new Comparing(this, asked.compare());
+    public ComparisonGuide comparing() {
+        return new ComparisonGuide(this, asked.compare());
     }
 
     /** Whether the page offers a comparison; not for states in which the brand advises against the item. */
     public boolean isComparable() {
-        return (PLACE_MATTERS.contains(verdict.state()) || verdict.state() == State.RETIRED)
+        return (PLACE_MATTERS.contains(verdict.state()) || verdict.state() == VerdictState.RETIRED)
                 && !(pictures().isEmpty() && signs().isEmpty() && itemPictures().isEmpty());
     }
 

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.availability.AnsweringScans;
+import com.jitrace.app.consumer.availability.ScanVerdictService;
 import com.jitrace.app.consumer.resolver.DigitalLink;
-import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.governance.branddomain.ServedDomains;
-import com.jitrace.app.limit.Busy;
+import com.jitrace.app.governance.branddomain.ServedDomainCache;
+import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.Problem;
@@ -31,19 +31,24 @@ import org.hibernate.JDBCException;
 public class ItemServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
     private static final String NO_GTIN = "0".repeat(14);
-    private final transient AnsweringScans scans;
-    private final transient PageMaker pages;
+    private final transient ScanVerdictService scanVerdictService;
+    private final transient ItemPageBuilder itemPageBuilder;
     private final transient BaseUrl baseUrl;
-    private final transient LinkAnswers links;
-    private final transient GuessDesk guesses;
+    private final transient DigitalLinkResponses digitalLinkResponses;
+    private final transient ProofOfWorkGuard proofOfWorkGuard;
 
     @Inject
-    public ItemServlet(AnsweringScans scans, PageMaker pages, BaseUrl baseUrl, LinkAnswers links, GuessDesk guesses) {
-        this.scans = scans;
-        this.pages = pages;
+    public ItemServlet(
+            ScanVerdictService scanVerdictService,
+            ItemPageBuilder itemPageBuilder,
+            BaseUrl baseUrl,
+            DigitalLinkResponses digitalLinkResponses,
+            ProofOfWorkGuard proofOfWorkGuard) {
+        this.scanVerdictService = scanVerdictService;
+        this.itemPageBuilder = itemPageBuilder;
         this.baseUrl = baseUrl;
-        this.links = links;
-        this.guesses = guesses;
+        this.digitalLinkResponses = digitalLinkResponses;
+        this.proofOfWorkGuard = proofOfWorkGuard;
     }
 
     @Override
@@ -53,21 +58,21 @@ public class ItemServlet extends HttpServlet {
         if (request.getRequestURI().startsWith("/01/") && isAnsweredAsLink(request, response)) {
             return;
         }
-        Optional<Address> address = Address.ofPath(request.getRequestURI());
+        Optional<ItemPageAddress> address = ItemPageAddress.ofPath(request.getRequestURI());
         if (address.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
             return;
         }
         if (wantsJson(request)) {
             String gtin = address.get().gtin().orElse(NO_GTIN);
-            links.addPassport(request, address.get());
+            digitalLinkResponses.addPassport(request, address.get());
             request.getRequestDispatcher(
                             "/api/v1/items/" + gtin + "/" + address.get().encodedSerial())
                     .forward(request, response);
             return;
         }
         BaseUrl site = BrandDomainFilter.domainOf(request)
-                .map(ServedDomains.ServedDomain::address)
+                .map(ServedDomainCache.ServedDomain::address)
                 .orElse(baseUrl);
         PageRequest asked = PageRequest.of(address.get(), site.value(), texts(request), request::getParameter);
         Optional<String> moved = afterTap(asked, request).or(new ReaderPlaceForm(asked, "")::onlyOne);
@@ -87,12 +92,12 @@ public class ItemServlet extends HttpServlet {
         if (data == null || mac == null || !request.getMethod().equals("GET")) {
             return Optional.empty();
         }
-        String receipt = scans.redeemTap(asked.address().serial(), data, mac, visit(request));
+        String receipt = scanVerdictService.redeemTap(asked.address().serial(), data, mac, visit(request));
         return receipt.isEmpty() ? Optional.empty() : Optional.of(asked.link("tap=" + receipt));
     }
 
-    static Visit visit(HttpServletRequest request) {
-        return Visit.of(request.getMethod(), ClientAddress.of(request), request::getHeader)
+    static PageVisit visit(HttpServletRequest request) {
+        return PageVisit.of(request.getMethod(), ClientAddress.of(request), request::getHeader)
                 .withGuess(RegionSources.guess(request))
                 .withTap(PageRequest.tapIn(request::getParameter))
                 .withBrowser(HiddenCodeCookies.browserSecret(request));
@@ -100,32 +105,32 @@ public class ItemServlet extends HttpServlet {
 
     private void show(PageRequest asked, HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        Visit visit = visit(request);
-        Address address = asked.address();
-        Verdict verdict = scans.check(address.gtin(), address.serial(), asked.location(), visit);
-        if (verdict.state() == State.UNKNOWN
+        PageVisit visit = visit(request);
+        ItemPageAddress address = asked.address();
+        Verdict verdict = scanVerdictService.check(address.gtin(), address.serial(), asked.location(), visit);
+        if (verdict.state() == VerdictState.UNKNOWN
                 && !verdict.isGuessable()
-                && guesses.turnedAway(request, response, address)) {
+                && proofOfWorkGuard.turnedAway(request, response, address)) {
             return;
         }
         ItemPage page = page(verdict, asked, request);
-        if (page.state().equals(State.UNAVAILABLE.name())) {
+        if (page.state().equals(VerdictState.UNAVAILABLE.name())) {
             response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
-            response.setIntHeader("Retry-After", Busy.RETRY_AFTER_SECONDS);
+            response.setIntHeader("Retry-After", NoFreeSlotException.RETRY_AFTER_SECONDS);
         }
         // lets the browser load the picture while it still reads the page, because it is the largest element of the
         // first screen
         page.firstPicture()
                 .ifPresent(picture -> response.addHeader("Link", "<" + picture + ">; rel=\"preload\"; as=\"image\""));
-        pages.answer(page, request, response);
+        itemPageBuilder.answer(page, request, response);
     }
 
     private ItemPage page(Verdict verdict, PageRequest asked, HttpServletRequest request) {
         try {
-            return pages.page(verdict, asked, languages(request));
+            return itemPageBuilder.page(verdict, asked, languages(request));
         } catch (JDBCException e) {
             log("a page is answered without the database: " + e.getSQLException());
-            return pages.page(scans.withoutDatabase(verdict), asked, languages(request));
+            return itemPageBuilder.page(scanVerdictService.withoutDatabase(verdict), asked, languages(request));
         }
     }
 
@@ -134,18 +139,18 @@ public class ItemServlet extends HttpServlet {
         String query = Optional.ofNullable(request.getQueryString()).orElse("");
         DigitalLink.Reading reading = DigitalLink.ofRequest(request.getRequestURI(), query);
         if (reading instanceof DigitalLink.Read read) {
-            links.announce(response, read.link());
-            return links.answer(request, response, read.link());
+            digitalLinkResponses.announce(response, read.link());
+            return digitalLinkResponses.answer(request, response, read.link());
         }
         boolean person = header(request, "Accept").contains("text/html");
-        if (person && Address.ofPath(request.getRequestURI()).isPresent()) {
+        if (person && ItemPageAddress.ofPath(request.getRequestURI()).isPresent()) {
             response.setStatus(HttpServletResponse.SC_BAD_REQUEST);
             return false;
         } else if (person) {
             response.sendError(HttpServletResponse.SC_BAD_REQUEST);
         } else {
             String why = ((DigitalLink.NotRead) reading).why();
-            LinkAnswers.problem(response, new Problem(400, "DIGITAL_LINK", "No GS1 Digital Link", why));
+            DigitalLinkResponses.problem(response, new Problem(400, "DIGITAL_LINK", "No GS1 Digital Link", why));
         }
         return true;
     }

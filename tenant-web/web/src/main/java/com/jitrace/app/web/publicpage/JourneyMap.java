@@ -1,8 +1,8 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.Cities;
-import com.jitrace.app.geo.Divisions;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -54,12 +54,12 @@ public final class JourneyMap {
         for (int i = 0; i < journey.size(); i++) {
             String area = journey.get(i).area();
             if (!area.isEmpty()) {
-                steps.computeIfAbsent(Divisions.city(area), any -> new ArrayList<>())
+                steps.computeIfAbsent(AdministrativeDivisions.city(area), any -> new ArrayList<>())
                         .add(i + 1);
             }
         }
         List<Point> points = new ArrayList<>();
-        steps.forEach((area, numbers) -> Divisions.centre(area)
+        steps.forEach((area, numbers) -> AdministrativeDivisions.centre(area)
                 .ifPresent(centre -> points.add(new Point(
                         x(centre),
                         y(centre),
@@ -67,7 +67,7 @@ public final class JourneyMap {
         return new JourneyMap(
                 points,
                 further.stream()
-                        .flatMap(place -> Divisions.centre(place.area()).stream()
+                        .flatMap(place -> AdministrativeDivisions.centre(place.area()).stream()
                                 .map(centre -> new Marker(place.kind(), x(centre), y(centre), place.name())))
                         .toList());
     }

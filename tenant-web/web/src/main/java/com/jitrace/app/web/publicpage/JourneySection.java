@@ -2,8 +2,8 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.verification.PlaceWording;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.consumer.verification.VerdictWording;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.lot.LotDays;
@@ -25,7 +25,7 @@ public final class JourneySection {
 
     private final Verdict verdict;
     private final Texts text;
-    private final Wording wording;
+    private final VerdictWording wording;
     private final PageRequest asked;
     private final Map<String, String> stepLabels;
     private final Optional<LastPosition> lastPosition;
@@ -33,7 +33,7 @@ public final class JourneySection {
     JourneySection(
             Verdict verdict,
             Texts text,
-            Wording wording,
+            VerdictWording wording,
             PageRequest asked,
             Map<String, String> stepLabels,
             Optional<LastPosition> lastPosition) {
@@ -147,7 +147,7 @@ public final class JourneySection {
                 text.say(
                         "journey.gps",
                         wording.place(last.city()),
-                        wording.day(TimeZones.day(last.takenAt(), Areas.region(last.city())))))));
+                        wording.day(TimeZones.day(last.takenAt(), AreaHierarchy.region(last.city())))))));
         if (!verdict.place().isEmpty()) {
             lines.add(new Legend(JourneyMap.Kind.YOU, "▲", wording.places().ofConsumer()));
         }

@@ -2,9 +2,9 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.pagefact.PageFileService;
 import com.jitrace.app.goods.media.MediaFile;
+import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.media.Picture;
-import com.jitrace.app.goods.media.Pictures;
-import com.jitrace.app.goods.media.ProductFiles;
+import com.jitrace.app.goods.media.PictureService;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.BatchOwnerRepository;
 import jakarta.inject.Inject;
@@ -37,19 +37,19 @@ public class MediaServlet extends HttpServlet {
 
     private final transient PageFileService pageFiles;
     private final transient BatchOwnerRepository batchOwnerRepository;
-    private final transient Pictures pictures;
-    private final transient ProductFiles files;
+    private final transient PictureService pictureService;
+    private final transient MediaFileFinder mediaFileFinder;
 
     @Inject
     public MediaServlet(
             BatchOwnerRepository batchOwnerRepository,
-            Pictures pictures,
-            ProductFiles files,
+            PictureService pictureService,
+            MediaFileFinder mediaFileFinder,
             PageFileService pageFiles) {
         this.pageFiles = pageFiles;
         this.batchOwnerRepository = batchOwnerRepository;
-        this.pictures = pictures;
-        this.files = files;
+        this.pictureService = pictureService;
+        this.mediaFileFinder = mediaFileFinder;
     }
 
     @Override
@@ -79,7 +79,7 @@ public class MediaServlet extends HttpServlet {
                         owner -> pageFiles.find(owner, path.group(1), Integer.parseInt(path.group(2)), path.group(3)))
                 .filter(found -> found.kind().ending().equals(path.group(4)));
         if (file.isPresent()) {
-            new FileAnswer(file.get(), files.content(brand.orElseThrow(), file.get()), "private, no-cache")
+            new FileAnswer(file.get(), mediaFileFinder.content(brand.orElseThrow(), file.get()), "private, no-cache")
                     .give(request, response);
         }
         return file.isPresent();
@@ -88,10 +88,11 @@ public class MediaServlet extends HttpServlet {
     private boolean isFileGiven(
             OrganisationId brand, Matcher path, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        Optional<MediaFile> file = files.published(brand, path.group(2))
+        Optional<MediaFile> file = mediaFileFinder
+                .published(brand, path.group(2))
                 .filter(found -> found.kind().ending().equals(path.group(5)));
         if (file.isPresent()) {
-            new FileAnswer(file.get(), files.content(brand, file.get()), FOR_EVER).give(request, response);
+            new FileAnswer(file.get(), mediaFileFinder.content(brand, file.get()), FOR_EVER).give(request, response);
         }
         return file.isPresent();
     }
@@ -100,8 +101,8 @@ public class MediaServlet extends HttpServlet {
             throws IOException {
         boolean small = path.group(3) != null;
         Optional<byte[]> content = small
-                ? pictures.small(brand, path.group(2))
-                : pictures.find(brand, path.group(2)).map(Picture::content);
+                ? pictureService.small(brand, path.group(2))
+                : pictureService.find(brand, path.group(2)).map(Picture::content);
         if (content.isPresent()) {
             response.setHeader("Cache-Control", FOR_EVER);
             response.setHeader("ETag", "\"" + path.group(2) + (small ? SMALL : "") + "\"");

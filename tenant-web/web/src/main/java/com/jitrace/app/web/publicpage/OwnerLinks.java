@@ -1,26 +1,26 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.ownership.ClaimingItems;
-import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.ownership.ItemClaimService;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.sync.readmodel.Owner;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The ways from a verdict's page into the app for owners. */
-public record OwnerLinks(Verdict verdict, Wording wording, boolean hasHiddenCode) {
+public record OwnerLinks(Verdict verdict, VerdictWording wording, boolean hasHiddenCode) {
     /** The buyer of an unreleased item cannot register it, but can tell the brand there. */
     public boolean claimable() {
-        return verdict.state() == State.NOT_RELEASED
-                || (hasHiddenCode && ClaimingItems.obstacle(verdict).isEmpty());
+        return verdict.state() == VerdictState.NOT_RELEASED
+                || (hasHiddenCode && ItemClaimService.obstacle(verdict).isEmpty());
     }
 
     /** The owner's public key, or "". */
     public String key() {
-        return verdict.owner().map(Owner::key).orElse("");
+        return verdict.owner().map(ItemOwnership::key).orElse("");
     }
 
     public String link(String screen) {
@@ -48,7 +48,7 @@ public record OwnerLinks(Verdict verdict, Wording wording, boolean hasHiddenCode
             all.add(new Warning(text.say("m.item.recalled"), text.say("owning.open"), "item"));
         }
         verdict.owner()
-                .flatMap(Owner::recovery)
+                .flatMap(ItemOwnership::recovery)
                 .ifPresent(key -> all.add(new Warning(
                         text.say("m.veto.ask", verdict.brand()) + " "
                                 + text.say("m.veto.text", wording.day(key.from())),

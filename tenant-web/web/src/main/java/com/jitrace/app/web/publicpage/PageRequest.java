@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param tap the receipt for a tap of the item's NFC tag, or ""
  */
 record PageRequest(
-        Address address,
+        ItemPageAddress address,
         String origin,
         Texts text,
         CheckLocation location,
@@ -41,7 +41,8 @@ record PageRequest(
     private static final int CITY_CHARACTERS_MAX = 80;
 
     /** @param parameter looks up a query parameter; null when there is none */
-    static PageRequest of(Address address, String origin, Texts text, UnaryOperator<@Nullable String> parameter) {
+    static PageRequest of(
+            ItemPageAddress address, String origin, Texts text, UnaryOperator<@Nullable String> parameter) {
         Optional<String> city = Optional.ofNullable(parameter.apply("city"))
                 .map(String::strip)
                 .filter(typed -> !typed.isEmpty())

@@ -2,13 +2,13 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.resolver.DigitalLink;
 import com.jitrace.app.consumer.resolver.LinkSet;
-import com.jitrace.app.consumer.resolver.Target;
+import com.jitrace.app.consumer.resolver.LinkTarget;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.passport.format.DppJson;
 import com.jitrace.app.passport.reading.PassportReading;
-import com.jitrace.app.passport.reading.ReadingPassports;
+import com.jitrace.app.passport.reading.PublicPassportService;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -26,13 +26,13 @@ public class PassportLinks {
 
     private static final String LINK_TYPE = "dpp";
 
-    private final ReadingPassports reading;
+    private final PublicPassportService publicPassportService;
     private final CodeLookup codeLookup;
     private final BaseUrl base;
 
     @Inject
-    PassportLinks(ReadingPassports reading, CodeLookup codeLookup, BaseUrl base) {
-        this.reading = reading;
+    PassportLinks(PublicPassportService publicPassportService, CodeLookup codeLookup, BaseUrl base) {
+        this.publicPassportService = publicPassportService;
         this.codeLookup = codeLookup;
         this.base = base;
     }
@@ -48,14 +48,14 @@ public class PassportLinks {
             boolean exists = named.isPresent()
                     && (named.get().code().isEmpty()
                             ? find(path).isPresent()
-                            : reading.hasAny(named.get().gtin()));
+                            : publicPassportService.hasAny(named.get().gtin()));
             if (exists) {
                 String page = named.get().page();
                 String title = Texts.in(Language.ENGLISH).say("packs.passport");
-                all = all.with(path, new Target(LINK_TYPE, page, title, List.of(), "text/html", true))
+                all = all.with(path, new LinkTarget(LINK_TYPE, page, title, List.of(), "text/html", true))
                         .with(
                                 path,
-                                new Target(
+                                new LinkTarget(
                                         LINK_TYPE, page + "?format=json", title, List.of(), "application/json", true));
             }
         }
@@ -64,17 +64,17 @@ public class PassportLinks {
 
     /** The public passport of a model or lot. */
     Optional<JsonObject> find(String path) {
-        return reading.read(path, ReadingPassports.NEWEST, "") instanceof PassportReading.Shown shown
+        return publicPassportService.read(path, PublicPassportService.NEWEST, "") instanceof PassportReading.Shown shown
                 ? Optional.of(new DppJson(shown.passport(), base).compressed())
                 : Optional.empty();
     }
 
     /** The same for an item; for most products it reads nothing from the database. */
-    Optional<JsonObject> findOfItem(Address address) {
+    Optional<JsonObject> findOfItem(ItemPageAddress address) {
         return LabelText.code(address.serial())
                 .flatMap(codeLookup::locate)
                 .filter(item -> address.gtin().map(item.gtin().value()::equals).orElse(true))
-                .flatMap(reading::pageOf)
+                .flatMap(publicPassportService::pageOf)
                 .flatMap(this::find);
     }
 }

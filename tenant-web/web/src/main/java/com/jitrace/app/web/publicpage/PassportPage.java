@@ -1,14 +1,14 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.passport.reading.ReadingPassports;
-import com.jitrace.app.passport.reading.TranslatingPassports;
-import com.jitrace.app.passport.subject.Granularity;
+import com.jitrace.app.passport.reading.PassportTranslator;
+import com.jitrace.app.passport.reading.PublicPassportService;
+import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.ProductIdentifier;
-import com.jitrace.app.passport.version.Audience;
 import com.jitrace.app.passport.version.Passport;
+import com.jitrace.app.passport.version.PassportAudience;
 import com.jitrace.app.passport.version.PassportVersionRepository;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Minute;
+import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.app.text.Texts;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,7 @@ public record PassportPage(
         Passport passport,
         List<PassportVersionRepository.Revision> history,
         Texts texts,
-        TranslatingPassports.PassportWords words,
+        PassportTranslator.PassportWords words,
         long at,
         String key,
         boolean keyRefused) {
@@ -49,11 +49,11 @@ public record PassportPage(
     }
 
     public boolean isOfItem() {
-        return passport.subject().granularity() == Granularity.ITEM;
+        return passport.subject().granularity() == PassportGranularity.ITEM;
     }
 
     public boolean isDated() {
-        return at != ReadingPassports.NEWEST;
+        return at != PublicPassportService.NEWEST;
     }
 
     /** By their titles. */
@@ -74,15 +74,15 @@ public record PassportPage(
                 words.label(one.field().label(texts.language())),
                 one.field().isChoice(one.value()) ? words.label(value) : value,
                 translation.equals(one.value()) ? "" : translation,
-                !Audience.PUBLIC.reads(one.field().access()));
+                !PassportAudience.PUBLIC.reads(one.field().access()));
     }
 
     public String written() {
-        return Minute.of(passport.newest().writtenAt());
+        return MinuteFormat.of(passport.newest().writtenAt());
     }
 
     public String name(PassportVersionRepository.Revision revision) {
-        return Minute.of(revision.writtenAt()) + " · "
+        return MinuteFormat.of(revision.writtenAt()) + " · "
                 + texts.say("passports.granularity." + revision.granularity().id());
     }
 

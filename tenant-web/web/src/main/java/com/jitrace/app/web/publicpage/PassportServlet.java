@@ -3,8 +3,8 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.passport.format.DppJson;
 import com.jitrace.app.passport.reading.PassportReading;
-import com.jitrace.app.passport.reading.ReadingPassports;
-import com.jitrace.app.passport.reading.TranslatingPassports;
+import com.jitrace.app.passport.reading.PassportTranslator;
+import com.jitrace.app.passport.reading.PublicPassportService;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.template.Templates;
 import jakarta.inject.Inject;
@@ -25,22 +25,22 @@ import java.util.Optional;
 public class PassportServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient ReadingPassports reading;
-    private final transient GuessDesk guesses;
+    private final transient PublicPassportService publicPassportService;
+    private final transient ProofOfWorkGuard proofOfWorkGuard;
     private final transient Templates templates;
     private final transient BaseUrl base;
-    private final transient TranslatingPassports translating;
+    private final transient PassportTranslator passportTranslator;
 
     @Inject
     public PassportServlet(
-            ReadingPassports reading,
-            GuessDesk guesses,
+            PublicPassportService publicPassportService,
+            ProofOfWorkGuard proofOfWorkGuard,
             Templates templates,
             BaseUrl base,
-            TranslatingPassports translating) {
-        this.translating = translating;
-        this.reading = reading;
-        this.guesses = guesses;
+            PassportTranslator passportTranslator) {
+        this.passportTranslator = passportTranslator;
+        this.publicPassportService = publicPassportService;
+        this.proofOfWorkGuard = proofOfWorkGuard;
         this.templates = templates;
         this.base = base;
     }
@@ -65,19 +65,19 @@ public class PassportServlet extends HttpServlet {
         long at = Optional.ofNullable(request.getParameter("at"))
                 .filter(digits -> digits.matches("[0-9]{1,18}"))
                 .map(Long::valueOf)
-                .orElse(ReadingPassports.NEWEST);
+                .orElse(PublicPassportService.NEWEST);
         Texts texts = ItemServlet.texts(request);
         response.setHeader("Vary", "Accept, Accept-Language");
-        switch (reading.read(request.getRequestURI(), at, key)) {
+        switch (publicPassportService.read(request.getRequestURI(), at, key)) {
             case PassportReading.Shown shown ->
                 show(
                         request,
                         response,
                         new PassportPage(
                                 shown.passport(),
-                                reading.history(shown.passport()),
+                                publicPassportService.history(shown.passport()),
                                 texts,
-                                translating.of(shown.passport(), texts.language()),
+                                passportTranslator.of(shown.passport(), texts.language()),
                                 at,
                                 key,
                                 false));
@@ -88,15 +88,16 @@ public class PassportServlet extends HttpServlet {
                         response,
                         new PassportPage(
                                 refused.publicShare(),
-                                reading.history(refused.publicShare()),
+                                publicPassportService.history(refused.publicShare()),
                                 texts,
-                                translating.of(refused.publicShare(), texts.language()),
+                                passportTranslator.of(refused.publicShare(), texts.language()),
                                 at,
                                 "",
                                 true));
             }
             case PassportReading.UnknownCode unknown -> {
-                if (!guesses.turnedAway(request, response, new Address(Optional.empty(), unknown.code()))) {
+                if (!proofOfWorkGuard.turnedAway(
+                        request, response, new ItemPageAddress(Optional.empty(), unknown.code()))) {
                     notFound(request, response, texts);
                 }
             }

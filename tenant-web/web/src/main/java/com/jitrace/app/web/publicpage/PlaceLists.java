@@ -2,8 +2,8 @@ package com.jitrace.app.web.publicpage;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
 import java.util.List;
@@ -28,7 +28,8 @@ public final class PlaceLists {
         return LISTS.get(
                 new AreaIn(country, language),
                 missing -> Regions.of(country, language).stream()
-                        .filter(region -> Areas.withParents(region.code()).size() == 1)
+                        .filter(region ->
+                                AreaHierarchy.withParents(region.code()).size() == 1)
                         .toList());
     }
 
@@ -36,7 +37,7 @@ public final class PlaceLists {
     public static List<Regions.Choice> cities(String province, Language language) {
         return LISTS.get(
                 new AreaIn(province, language),
-                missing -> Divisions.citiesIn(province).stream()
+                missing -> AdministrativeDivisions.citiesIn(province).stream()
                         .filter(city -> !city.equals(province))
                         .limit(CITIES_MAX)
                         .map(city -> new Regions.Choice(city, Regions.shortName(city, language)))

@@ -2,25 +2,25 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.campaign.VoucherOffer;
 import com.jitrace.app.consumer.page.BrandContent;
-import com.jitrace.app.consumer.verification.FindingShops;
-import com.jitrace.app.consumer.verification.Samples;
-import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.SampleVerdicts;
+import com.jitrace.app.consumer.verification.ShopQueries;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.BrandText;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.goods.catalogue.ProductDrafts;
+import com.jitrace.app.goods.catalogue.ProductDraftService;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.goods.code.OrderingCodes;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Organisation;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.supply.assembly.DesigningProducts;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.supply.assembly.BillOfMaterialService;
 import com.jitrace.app.text.Texts;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletException;
@@ -39,42 +39,42 @@ import java.util.Optional;
 public class PreviewServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient Catalogue catalogue;
-    private final transient OrderingCodes ordering;
+    private final transient ProductCatalogue productCatalogue;
+    private final transient CodeOrderService codeOrderService;
     private final transient CurrentUser user;
 
     @Inject
-    private transient Organisations organisations;
+    private transient OrganisationDirectory organisationDirectory;
 
     @Inject
     private transient CodeLookup codeLookup;
 
     @Inject
-    private transient PageMaker pages;
+    private transient ItemPageBuilder itemPageBuilder;
 
     @Inject
     private transient Clock clock;
 
     @Inject
-    private transient PresentingBrand presenting;
+    private transient BrandPresentationService brandPresentationService;
 
     @Inject
-    private transient DesigningProducts designing;
+    private transient BillOfMaterialService billOfMaterialService;
 
     @Inject
-    private transient ProductDrafts drafts;
+    private transient ProductDraftService productDraftService;
 
     @Inject
-    public PreviewServlet(Catalogue catalogue, OrderingCodes ordering, CurrentUser user) {
-        this.catalogue = catalogue;
-        this.ordering = ordering;
+    public PreviewServlet(ProductCatalogue productCatalogue, CodeOrderService codeOrderService, CurrentUser user) {
+        this.productCatalogue = productCatalogue;
+        this.codeOrderService = codeOrderService;
         this.user = user;
     }
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
-        Optional<State> state = Arrays.stream(State.values())
+        Optional<VerdictState> state = Arrays.stream(VerdictState.values())
                 .filter(one -> one.name().equals(request.getParameter("state")))
                 .findFirst();
         if (state.isEmpty()) {
@@ -82,41 +82,44 @@ public class PreviewServlet extends HttpServlet {
             return;
         }
         SignedIn who = user.required();
-        Optional<ProductData> draft = drafts.find(text(request, "draft"));
+        Optional<ProductData> draft = productDraftService.find(text(request, "draft"));
         Optional<Product> product = draft.isPresent() ? Optional.empty() : product(who, text(request, "product"));
-        Samples.Subject subject = new Samples.Subject(
+        SampleVerdicts.Subject subject = new SampleVerdicts.Subject(
                 who.organisationName(),
-                organisations.find(who.organisation()).map(Organisation::domain).orElse(""),
+                organisationDirectory
+                        .find(who.organisation())
+                        .map(Organisation::domain)
+                        .orElse(""),
                 draft.or(() -> product.map(Product::sheet)),
                 product.flatMap(this::anyItem),
-                product.map(shown -> designing.sample(shown.id())).orElse(List.of()));
+                product.map(shown -> billOfMaterialService.sample(shown.id())).orElse(List.of()));
         Texts reader = ItemServlet.texts(request);
-        Address address = new Address(product.map(Product::gtin), Samples.CODE);
-        ItemPage page = pages.preview(
+        ItemPageAddress address = new ItemPageAddress(product.map(Product::gtin), SampleVerdicts.CODE);
+        ItemPage page = itemPageBuilder.preview(
                 who.organisation(),
-                Samples.of(state.get(), subject, clock.millis()),
+                SampleVerdicts.of(state.get(), subject, clock.millis()),
                 PageRequest.of(address, "", reader, name -> null),
                 new BrandContent(
-                        presenting
+                        brandPresentationService
                                 .look()
                                 .with(text(request, "colour"), text(request, "accent"), text(request, "order")),
                         words(request, who, reader),
-                        FindingShops.Shops.NONE,
+                        ShopQueries.Shops.NONE,
                         false,
                         Optional.ofNullable(request.getParameter("voucher"))
                                 .map(asked -> VoucherOffer.sample(reader))));
-        pages.answer(page, request, response);
+        itemPageBuilder.answer(page, request, response);
     }
 
     /** The requested product, else the first one. */
     private Optional<Product> product(SignedIn who, String id) {
-        return catalogue
+        return productCatalogue
                 .find(who.organisation(), id)
-                .or(() -> catalogue.all(who.organisation()).stream().findFirst());
+                .or(() -> productCatalogue.all(who.organisation()).stream().findFirst());
     }
 
     private Optional<IssuedItem> anyItem(Product product) {
-        return ordering.all(0).stream()
+        return codeOrderService.all(0).stream()
                 .filter(batch -> batch.productId().equals(product.id()))
                 .map(CodeBatch::ref)
                 .flatMap(ref -> codeLookup.findBatch(ref).stream())
@@ -128,9 +131,9 @@ public class PreviewServlet extends HttpServlet {
     }
 
     /** The texts in the request, else the saved ones. */
-    private Optional<PresentingBrand.Shown> words(HttpServletRequest request, SignedIn who, Texts reader) {
+    private Optional<BrandPresentationService.Shown> words(HttpServletRequest request, SignedIn who, Texts reader) {
         if (request.getParameter("greeting") == null) {
-            return presenting.read(who.organisation(), reader);
+            return brandPresentationService.read(who.organisation(), reader);
         }
         BrandText text = new BrandText(
                 text(request, "greeting"),
@@ -138,7 +141,8 @@ public class PreviewServlet extends HttpServlet {
                 Optional.of(text(request, "link")).filter(BrandText::isHttps).orElse(""));
         return text.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PresentingBrand.Shown(reader.language().tag(), text));
+                : Optional.of(
+                        new BrandPresentationService.Shown(reader.language().tag(), text));
     }
 
     private static String text(HttpServletRequest request, String name) {

@@ -2,13 +2,13 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.campaign.VoucherOffer;
 import com.jitrace.app.consumer.page.BrandContent;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictWording;
+import com.jitrace.app.goods.catalogue.BrandLink;
 import com.jitrace.app.goods.catalogue.BrandLook;
+import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.BrandText;
-import com.jitrace.app.goods.catalogue.Link;
-import com.jitrace.app.goods.catalogue.Media;
-import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.catalogue.ProductMediaLink;
 import com.jitrace.app.goods.code.IssuedItem;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The brand's part of an item's page, below the verdict. */
 public final class ProductSection {
-    private final Wording wording;
+    private final VerdictWording wording;
     private final BrandContent brand;
 
-    ProductSection(Wording wording, BrandContent brand) {
+    ProductSection(VerdictWording wording, BrandContent brand) {
         this.wording = wording;
         this.brand = brand;
     }
@@ -42,11 +42,11 @@ public final class ProductSection {
     }
 
     /** None or one. Beside a warning it has only the way to customer care. */
-    public List<PresentingBrand.Shown> words() {
+    public List<BrandPresentationService.Shown> words() {
         return brand
                 .words()
                 .map(shown -> wording.warns()
-                        ? new PresentingBrand.Shown(
+                        ? new BrandPresentationService.Shown(
                                 shown.language(),
                                 new BrandText(
                                         "", shown.text().care(), shown.text().link()))
@@ -62,24 +62,24 @@ public final class ProductSection {
     }
 
     /** None or one. */
-    public List<Media> video() {
-        List<Media> videos = wording.verdict().product().map(ProductData::media).orElse(List.of()).stream()
+    public List<ProductMediaLink> video() {
+        List<ProductMediaLink> videos = wording.verdict().product().map(ProductData::media).orElse(List.of()).stream()
                 .filter(file -> file.kind().isVideo())
                 .toList();
-        return forReader(videos, Media::language).limit(1).toList();
+        return forReader(videos, ProductMediaLink::language).limit(1).toList();
     }
 
-    public String address(Media video) {
+    public String address(ProductMediaLink video) {
         return video.address(wording.verdict().item().map(IssuedItem::ref).orElse(""));
     }
 
     /** Of each type, those in the reader's language. */
-    public List<Link> links() {
+    public List<BrandLink> links() {
         return wording.verdict().product().map(ProductData::links).orElse(List.of()).stream()
-                .collect(Collectors.groupingBy(Link::type, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(BrandLink::type, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .flatMap(ofType -> forReader(ofType, Link::language))
+                .flatMap(ofType -> forReader(ofType, BrandLink::language))
                 .toList();
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.text.Minute;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.publicpage.ItemPage.Fact;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** What the chain proves about an item, and the data that identify this answer. */
 public final class ProofSection {
-    private static final Set<State> NOTHING_PROVED = Set.of(State.UNKNOWN, State.MISTYPED);
+    private static final Set<VerdictState> NOTHING_PROVED = Set.of(VerdictState.UNKNOWN, VerdictState.MISTYPED);
 
     private final Verdict verdict;
     private final Texts text;
@@ -39,7 +39,8 @@ public final class ProofSection {
         verdict.item().ifPresent(item -> facts.add(new Fact(text.say("proof.item"), item.ref() + "/" + item.index())));
         if (verdict.record().blockTime() > 0) {
             facts.add(new Fact(
-                    text.say("proof.certified"), Minute.of(verdict.record().blockTime())));
+                    text.say("proof.certified"),
+                    MinuteFormat.of(verdict.record().blockTime())));
         }
         return facts;
     }
@@ -48,7 +49,9 @@ public final class ProofSection {
     public List<Fact> answer() {
         return List.of(
                 new Fact(text.say("answer.reference"), verdict.reference()),
-                new Fact(text.say("proof.checked"), Minute.of(verdict.record().checkedAt())),
+                new Fact(
+                        text.say("proof.checked"),
+                        MinuteFormat.of(verdict.record().checkedAt())),
                 new Fact(text.say("proof.operator"), "JiTrace"));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.Regions;
@@ -75,12 +75,12 @@ public final class ReaderPlaceForm {
     public String chooseLink() {
         String region = asked.location().region();
         if (Regions.known(region)) {
-            String province = Areas.withParents(region).getLast();
+            String province = AreaHierarchy.withParents(region).getLast();
             if (!PlaceLists.cities(province, asked.language()).isEmpty()) {
                 return asked.forProvince(province);
             }
         }
-        return asked.forCountry(isGiven() ? Areas.country(region) : likelyCountry);
+        return asked.forCountry(isGiven() ? AreaHierarchy.country(region) : likelyCountry);
     }
 
     public String typed() {
@@ -125,7 +125,7 @@ public final class ReaderPlaceForm {
 
     /** ISO 3166-1, or "". */
     public String country() {
-        return asked.province().map(Areas::country).or(asked::country).orElse(likelyCountry);
+        return asked.province().map(AreaHierarchy::country).or(asked::country).orElse(likelyCountry);
     }
 
     public String countryName() {

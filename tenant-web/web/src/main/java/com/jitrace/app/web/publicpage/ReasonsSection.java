@@ -1,7 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.text.Texts;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +14,9 @@ public final class ReasonsSection {
 
     private final Verdict verdict;
     private final Texts text;
-    private final Wording wording;
+    private final VerdictWording wording;
 
-    ReasonsSection(Verdict verdict, Texts text, Wording wording) {
+    ReasonsSection(Verdict verdict, Texts text, VerdictWording wording) {
         this.verdict = verdict;
         this.text = text;
         this.wording = wording;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * @param token 32 hex digits, or ""
  * @param paper whether it is the address of the report PDF
  */
-record ReportAddress(Address code, String token, boolean paper) {
+record ReportAddress(ItemPageAddress code, String token, boolean paper) {
     private static final String PAPER = "/evidence.pdf";
     private static final Pattern PATH = Pattern.compile("/report(/(?:01|c)/.+?)(?:/([0-9a-f]{32})(" + PAPER + ")?)?/?");
 
@@ -22,7 +22,7 @@ record ReportAddress(Address code, String token, boolean paper) {
         }
         String token = Optional.ofNullable(path.group(2)).orElse("");
         boolean paper = path.group(3) != null;
-        return Address.ofPath(path.group(1)).map(code -> new ReportAddress(code, token, paper));
+        return ItemPageAddress.ofPath(path.group(1)).map(code -> new ReportAddress(code, token, paper));
     }
 
     /** The code that the report is about. */

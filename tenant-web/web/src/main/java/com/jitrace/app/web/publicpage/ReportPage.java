@@ -3,11 +3,11 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportStatus;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Minute;
+import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.app.text.Texts;
 import java.util.Arrays;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class ReportPage {
     /** Fills in the place that the consumer has compared on the item's page. */
     void propose(CheckLocation location) {
         proposed = location;
-        region = location.isEmpty() ? "" : Areas.asTyped(location.region(), text.language());
+        region = location.isEmpty() ? "" : AreaHierarchy.asTyped(location.region(), text.language());
         city = location.division().isEmpty() ? "" : Regions.shortName(location.division(), text.language());
     }
 
@@ -103,7 +103,7 @@ public final class ReportPage {
     }
 
     public String reportedAt() {
-        return report == null ? "" : Minute.of(report.reportedAt());
+        return report == null ? "" : MinuteFormat.of(report.reportedAt());
     }
 
     /** Whether the consumer can still leave contact data. */

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.reportpdf.MakingReportPdf;
 import com.jitrace.app.consumer.reportpdf.ReportPdfRequest;
+import com.jitrace.app.consumer.reportpdf.ReportPdfService;
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.pdf.About;
+import com.jitrace.app.pdf.PdfMetadata;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
@@ -21,14 +21,15 @@ class ReportPdfServer {
     private static final int TOO_MANY = 429;
     private static final int COME_BACK_SECONDS = 5;
 
-    private final MakingReportPdf making;
+    private final ReportPdfService reportPdfService;
     private final AnonymousRateLimits rateLimits;
     private final StaticFiles files;
     private final BaseUrl baseUrl;
 
     @Inject
-    ReportPdfServer(MakingReportPdf making, AnonymousRateLimits rateLimits, StaticFiles files, BaseUrl baseUrl) {
-        this.making = making;
+    ReportPdfServer(
+            ReportPdfService reportPdfService, AnonymousRateLimits rateLimits, StaticFiles files, BaseUrl baseUrl) {
+        this.reportPdfService = reportPdfService;
         this.rateLimits = rateLimits;
         this.files = files;
         this.baseUrl = baseUrl;
@@ -49,17 +50,17 @@ class ReportPdfServer {
             return later(response, TOO_MANY, wait);
         }
         Language chosen = ItemServlet.chosen(request);
-        Language language = About.canPrint(chosen.script()) ? chosen : Language.ENGLISH;
+        Language language = PdfMetadata.canPrint(chosen.script()) ? chosen : Language.ENGLISH;
         ReportPdfRequest.Places places = new ReportPdfRequest.Places(
                 baseUrl.value() + address.statusPath(),
                 baseUrl.value() + "/static/" + VERIFIER,
                 files.hash(request.getServletContext(), VERIFIER).hex());
-        MakingReportPdf.Outcome outcome =
-                making.make(new ReportPdfRequest(address.subject(""), address.token(), language, places));
-        if (outcome instanceof MakingReportPdf.Made made) {
+        ReportPdfService.Outcome outcome =
+                reportPdfService.make(new ReportPdfRequest(address.subject(""), address.token(), language, places));
+        if (outcome instanceof ReportPdfService.Made made) {
             hand(response, made, language);
             return Answered.HANDED_OUT;
-        } else if (outcome instanceof MakingReportPdf.Busy) {
+        } else if (outcome instanceof ReportPdfService.Busy) {
             return later(response, HttpServletResponse.SC_SERVICE_UNAVAILABLE, COME_BACK_SECONDS);
         }
         return Answered.NOT_THERE;
@@ -71,7 +72,7 @@ class ReportPdfServer {
         return Answered.LATER;
     }
 
-    private static void hand(HttpServletResponse response, MakingReportPdf.Made made, Language language)
+    private static void hand(HttpServletResponse response, ReportPdfService.Made made, Language language)
             throws IOException {
         byte[] pdf = made.pdf();
         response.setContentType("application/pdf");

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.ReportedPlace;
-import com.jitrace.app.consumer.report.Reporting;
-import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
-import com.jitrace.app.limit.Busy;
+import com.jitrace.app.consumer.reportpdf.VerdictCaptureService;
+import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -37,16 +37,19 @@ public class ReportServlet extends HttpServlet {
     private static final int UNPROCESSABLE = 422;
     private static final int TOO_MANY = 429;
 
-    private final transient Reporting reporting;
-    private final transient CapturingVerdicts fixing;
+    private final transient ProblemReportService problemReportService;
+    private final transient VerdictCaptureService verdictCaptureService;
     private final transient AnonymousRateLimits rateLimits;
     private final transient ReportPdfServer papers;
 
     @Inject
     public ReportServlet(
-            Reporting reporting, CapturingVerdicts fixing, AnonymousRateLimits rateLimits, ReportPdfServer papers) {
-        this.reporting = reporting;
-        this.fixing = fixing;
+            ProblemReportService problemReportService,
+            VerdictCaptureService verdictCaptureService,
+            AnonymousRateLimits rateLimits,
+            ReportPdfServer papers) {
+        this.problemReportService = problemReportService;
+        this.verdictCaptureService = verdictCaptureService;
         this.rateLimits = rateLimits;
         this.papers = papers;
     }
@@ -72,8 +75,8 @@ public class ReportServlet extends HttpServlet {
             ReportKind.named(text(request, "kind")).ifPresent(page::about);
             page.propose(PageRequest.locationIn(request::getParameter));
         } else {
-            Optional<ProblemReport> report =
-                    reporting.find(address.get().subject(""), address.get().token());
+            Optional<ProblemReport> report = problemReportService.find(
+                    address.get().subject(""), address.get().token());
             if (report.isEmpty()) {
                 response.sendError(HttpServletResponse.SC_NOT_FOUND);
                 return;
@@ -131,26 +134,27 @@ public class ReportServlet extends HttpServlet {
                 place.get().region(),
                 place.get().city());
         Language language = ItemServlet.chosen(request);
-        CapturingVerdicts.Fixed fixed = fixing.fix(
+        VerdictCaptureService.Fixed fixed = verdictCaptureService.fix(
                 address.code().gtin(),
                 address.code().serial(),
                 place.get().location(),
                 language,
                 ItemServlet.visit(request));
-        Reporting.Outcome outcome;
+        ProblemReportService.Outcome outcome;
         try {
-            outcome = reporting.report(address.subject(fixed.seen()), words, photos(request), fixed.answered());
-        } catch (Busy busy) {
+            outcome = problemReportService.report(
+                    address.subject(fixed.seen()), words, photos(request), fixed.answered());
+        } catch (NoFreeSlotException busy) {
             page.refuse(List.of("server.busy"));
             response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
-            response.setHeader("Retry-After", String.valueOf(Busy.RETRY_AFTER_SECONDS));
+            response.setHeader("Retry-After", String.valueOf(NoFreeSlotException.RETRY_AFTER_SECONDS));
             show(request, response, page);
             return;
         }
-        if (outcome instanceof Reporting.Reported kept) {
+        if (outcome instanceof ProblemReportService.Reported kept) {
             go(response, page, kept.token());
         } else {
-            page.refuse(((Reporting.NotReported) outcome).codes());
+            page.refuse(((ProblemReportService.NotReported) outcome).codes());
             response.setStatus(UNPROCESSABLE);
             show(request, response, page);
         }
@@ -158,7 +162,7 @@ public class ReportServlet extends HttpServlet {
 
     private void erase(HttpServletRequest request, HttpServletResponse response, ReportAddress address)
             throws IOException {
-        if (reporting.erase(address.subject(""), address.token())) {
+        if (problemReportService.erase(address.subject(""), address.token())) {
             go(response, new ReportPage(address, ItemServlet.chosen(request)), address.token());
         } else {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
@@ -168,11 +172,11 @@ public class ReportServlet extends HttpServlet {
     private void reach(HttpServletRequest request, HttpServletResponse response, ReportAddress address)
             throws ServletException, IOException {
         ReportPage page = new ReportPage(address, ItemServlet.chosen(request));
-        if (reporting.reach(address.subject(""), address.token(), text(request, "contact"))) {
+        if (problemReportService.reach(address.subject(""), address.token(), text(request, "contact"))) {
             go(response, page, address.token());
             return;
         }
-        Optional<ProblemReport> report = reporting.find(address.subject(""), address.token());
+        Optional<ProblemReport> report = problemReportService.find(address.subject(""), address.token());
         if (report.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
             return;
@@ -195,7 +199,9 @@ public class ReportServlet extends HttpServlet {
             return photos;
         }
         for (Part part : request.getParts()) {
-            if (photos.size() <= Reporting.PHOTOS_MAX && part.getName().startsWith("photo") && part.getSize() > 0) {
+            if (photos.size() <= ProblemReportService.PHOTOS_MAX
+                    && part.getName().startsWith("photo")
+                    && part.getSize() > 0) {
                 try (InputStream in = part.getInputStream()) {
                     photos.add(in.readNBytes(PHOTO_BYTES_MAX + 1));
                 }

@@ -28,7 +28,7 @@ public class ResolverServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         byte[] body = description().toString().getBytes(StandardCharsets.UTF_8);
-        LinkAnswers.allowOthers(response);
+        DigitalLinkResponses.allowOthers(response);
         response.setContentType("application/json");
         response.setContentLength(body.length);
         response.getOutputStream().write(body);
@@ -41,7 +41,7 @@ public class ResolverServlet extends HttpServlet {
 
     /** Allows scripts of other sites to send GET requests only. */
     static void options(HttpServletResponse response) {
-        LinkAnswers.allowOthers(response);
+        DigitalLinkResponses.allowOthers(response);
         response.setHeader("Access-Control-Allow-Methods", "GET, HEAD, OPTIONS");
         response.setHeader("Access-Control-Allow-Headers", "Accept, Accept-Language");
         response.setHeader("Allow", "GET, HEAD, OPTIONS");

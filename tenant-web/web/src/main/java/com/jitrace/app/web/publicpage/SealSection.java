@@ -1,17 +1,17 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.verification.State;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.code.HiddenCodeLink;
 
 /** The button by which a buyer says that the item is opened. */
 public final class SealSection {
 
-    private final Wording wording;
+    private final VerdictWording wording;
     private final boolean hasHiddenCode;
     private final PageRequest asked;
 
-    SealSection(Wording wording, boolean hasHiddenCode, PageRequest asked) {
+    SealSection(VerdictWording wording, boolean hasHiddenCode, PageRequest asked) {
         this.wording = wording;
         this.hasHiddenCode = hasHiddenCode;
         this.asked = asked;
@@ -20,7 +20,7 @@ public final class SealSection {
     /** Whether the hidden code would record the item as opened. For one that is not released, it tells the brand. */
     public boolean opens() {
         return wording.verdict().standing().seal().isIntact()
-                && wording.verdict().state() != State.CANCELLED;
+                && wording.verdict().state() != VerdictState.CANCELLED;
     }
 
     /** Whether the page leads a consumer who has scanned only the outer code to the form. */

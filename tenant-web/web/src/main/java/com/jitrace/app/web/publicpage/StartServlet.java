@@ -3,7 +3,7 @@ package com.jitrace.app.web.publicpage;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.governance.branddomain.ServedDomains;
+import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.SecurityFilter;
@@ -32,14 +32,17 @@ public class StartServlet extends HttpServlet {
      */
     public record Remark(String colour, String headline, String advice, String report, String record) {}
 
-    private final transient ForeignLinks foreignLinks;
+    private final transient ForeignLinkDetector foreignLinkDetector;
     private final transient AnonymousRateLimits rateLimits;
-    private final transient VendorCodes vendorCodes;
+    private final transient VendorCodeLookup vendorCodeLookup;
 
     @Inject
-    public StartServlet(ForeignLinks foreignLinks, AnonymousRateLimits rateLimits, VendorCodes vendorCodes) {
-        this.vendorCodes = vendorCodes;
-        this.foreignLinks = foreignLinks;
+    public StartServlet(
+            ForeignLinkDetector foreignLinkDetector,
+            AnonymousRateLimits rateLimits,
+            VendorCodeLookup vendorCodeLookup) {
+        this.vendorCodeLookup = vendorCodeLookup;
+        this.foreignLinkDetector = foreignLinkDetector;
         this.rateLimits = rateLimits;
     }
 
@@ -50,8 +53,8 @@ public class StartServlet extends HttpServlet {
         String typed =
                 Optional.ofNullable(request.getParameter("code")).orElse("").trim();
         Texts text = Texts.in(language);
-        Optional<VendorCodes.Lookup> adopted = vendorCodes.look(BrandDomainFilter.domainOf(request), typed);
-        Optional<String> page = adopted.flatMap(VendorCodes.Lookup::page);
+        Optional<VendorCodeLookup.Lookup> adopted = vendorCodeLookup.look(BrandDomainFilter.domainOf(request), typed);
+        Optional<String> page = adopted.flatMap(VendorCodeLookup.Lookup::page);
         if (page.isEmpty() && CodeLookup.isHiddenCodeAlone(typed)) {
             // the advice gets an address without the hidden code, because a consumer may share it
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
@@ -66,8 +69,9 @@ public class StartServlet extends HttpServlet {
                         .or(() -> Optional.ofNullable(request.getParameter(HIDDEN_CODE_TYPED))
                                 .map(any -> hiddenCodeAlone(text)));
         if (!typed.isEmpty() && remark.isEmpty()) {
-            String path = page.orElseGet(
-                    () -> Address.ofTyped(typed).orElseGet(() -> noCode(typed)).path());
+            String path = page.orElseGet(() -> ItemPageAddress.ofTyped(typed)
+                    .orElseGet(() -> noCode(typed))
+                    .path());
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
             response.setHeader(
                     "Location", request.getParameter("lang") == null ? path : path + "?lang=" + language.tag());
@@ -78,7 +82,7 @@ public class StartServlet extends HttpServlet {
         request.setAttribute(
                 "brand",
                 BrandDomainFilter.domainOf(request)
-                        .map(ServedDomains.ServedDomain::brandName)
+                        .map(ServedDomainCache.ServedDomain::brandName)
                         .orElse(""));
 
         request.setAttribute("nonce", request.getAttribute(SecurityFilter.NONCE));
@@ -88,8 +92,8 @@ public class StartServlet extends HttpServlet {
     }
 
     private Optional<Remark> foreignLink(String typed, HttpServletRequest request, Texts text) {
-        Optional<Address> code = Address.ofTyped(typed);
-        return foreignLinks
+        Optional<ItemPageAddress> code = ItemPageAddress.ofTyped(typed);
+        return foreignLinkDetector
                 .examine(
                         typed,
                         request.getServerName(),
@@ -106,7 +110,7 @@ public class StartServlet extends HttpServlet {
                                 .orElse("")));
     }
 
-    private static Remark withoutItem(VendorCodes.Lookup none, String typed, Texts text) {
+    private static Remark withoutItem(VendorCodeLookup.Lookup none, String typed, Texts text) {
         String key = none.guessable() ? "verdict.UNKNOWN.guessable" : "verdict.UNKNOWN";
         return new Remark(
                 none.guessable() ? "grey" : "red",
@@ -131,19 +135,19 @@ public class StartServlet extends HttpServlet {
                         "grey",
                         text.say("start.barcode.head"),
                         text.say("start.barcode.text"),
-                        report(new Address(Optional.of(gtin.value()), "-"), ReportKind.CODE_MISSING, text),
+                        report(new ItemPageAddress(Optional.of(gtin.value()), "-"), ReportKind.CODE_MISSING, text),
                         ""));
     }
 
-    private static String report(Address code, ReportKind kind, Texts text) {
+    private static String report(ItemPageAddress code, ReportKind kind, Texts text) {
         return "/report" + code.path() + "?kind=" + kind + "&lang="
                 + text.language().tag();
     }
 
     /** An address for text that is no code, whose page explains the error. */
-    private static Address noCode(String typed) {
+    private static ItemPageAddress noCode(String typed) {
         String shown = typed.replaceAll("[^\\p{L}\\p{N} ._-]+", " ").trim();
-        String brief = shown.substring(0, Math.min(shown.length(), Address.SERIAL_CHARS_MAX));
-        return new Address(Optional.empty(), brief.isBlank() ? "-" : brief);
+        String brief = shown.substring(0, Math.min(shown.length(), ItemPageAddress.SERIAL_CHARS_MAX));
+        return new ItemPageAddress(Optional.empty(), brief.isBlank() ? "-" : brief);
     }
 }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.limit.Busy;
+import com.jitrace.app.limit.NoFreeSlotException;
 import com.jitrace.app.supply.purchasing.OrderLinkService;
 import com.jitrace.app.supply.purchasing.OrderSheetService;
 import com.jitrace.app.supply.registration.SheetColumns;
-import com.jitrace.app.sync.chainstatus.ChainUnavailable;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.sync.chainstatus.ChainUnavailableException;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.TableKind;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.template.Templates;
@@ -72,14 +72,14 @@ public class SupplierSheetServlet extends HttpServlet {
         OrderSheetService.Upload upload;
         try {
             upload = upload(request, link.get());
-        } catch (Busy | ChainUnavailable later) {
+        } catch (NoFreeSlotException | ChainUnavailableException later) {
             response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
-            response.setIntHeader("Retry-After", Busy.RETRY_AFTER_SECONDS);
+            response.setIntHeader("Retry-After", NoFreeSlotException.RETRY_AFTER_SECONDS);
             show(request, response, texts, link, List.of(), List.of(texts.say("server.busy")));
             return;
         }
         switch (upload.outcome()) {
-            case ListOutcome.Stored stored ->
+            case SaveResult.Stored stored ->
                 show(
                         request,
                         response,
@@ -94,7 +94,7 @@ public class SupplierSheetServlet extends HttpServlet {
                                         upload.notes().stream().map(note -> note.in(texts)))
                                 .toList(),
                         List.of());
-            case ListOutcome.NotStored not -> {
+            case SaveResult.NotStored not -> {
                 response.setStatus(UNPROCESSABLE);
                 show(
                         request,
@@ -114,7 +114,7 @@ public class SupplierSheetServlet extends HttpServlet {
             throws IOException, ServletException {
         Optional<Part> sheet = part(request, "sheet");
         if (sheet.isEmpty()) {
-            return new OrderSheetService.Upload(ListOutcome.NotStored.of("", "products.no-file"), List.of());
+            return new OrderSheetService.Upload(SaveResult.NotStored.of("", "products.no-file"), List.of());
         }
         Optional<Part> archive = part(request, "archive");
         try (InputStream rows = sheet.get().getInputStream();

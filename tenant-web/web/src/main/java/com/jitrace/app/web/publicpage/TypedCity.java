@@ -1,9 +1,9 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Countries;
-import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TypedPlace;
 import java.util.LinkedHashMap;
@@ -27,7 +27,9 @@ record TypedCity(String text) {
         // without a namesake it is a text like "Paris, France"
         return certain.filter(area -> Countries.known(area) || found <= 1)
                 .or(this::dominant)
-                .map(area -> Regions.known(area) ? Divisions.of(area, text).orElse(area) : area);
+                .map(area -> Regions.known(area)
+                        ? AdministrativeDivisions.of(area, text).orElse(area)
+                        : area);
     }
 
     /** The areas that it may mean. */
@@ -42,7 +44,7 @@ record TypedCity(String text) {
     }
 
     private boolean isOfficialChineseName(String area) {
-        return Areas.country(area).equals("CN") && text.codePoints().anyMatch(Character::isIdeographic);
+        return AreaHierarchy.country(area).equals("CN") && text.codePoints().anyMatch(Character::isIdeographic);
     }
 
     /** At most one for each region. */
@@ -53,7 +55,8 @@ record TypedCity(String text) {
                 .filter(city -> !city.region().isEmpty())
                 .forEach(city -> byRegion.computeIfAbsent(
                         city.region(),
-                        region -> Divisions.of(region, city.name()).orElse(region)));
+                        region ->
+                                AdministrativeDivisions.of(region, city.name()).orElse(region)));
         return byRegion.values().stream().limit(CANDIDATES_MAX).toList();
     }
 

@@ -1,15 +1,15 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.verification.State;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import java.util.Set;
 
 /** The card at the top of a verdict's page: its symbol, and what the consumer can do next. */
 public final class VerdictCard {
-    private final Wording wording;
+    private final VerdictWording wording;
     private final PageRequest asked;
 
-    VerdictCard(Wording wording, PageRequest asked) {
+    VerdictCard(VerdictWording wording, PageRequest asked) {
         this.wording = wording;
         this.asked = asked;
     }
@@ -30,7 +30,7 @@ public final class VerdictCard {
     /** Whether the main button leads to a report. After a recall, the brand's own instruction is the next step; a report needs the database. */
     public boolean isWarning() {
         return Set.of("red", "amber").contains(wording.colour())
-                && !Set.of(State.RECALLED, State.UNAVAILABLE)
+                && !Set.of(VerdictState.RECALLED, VerdictState.UNAVAILABLE)
                         .contains(wording.verdict().state());
     }
 

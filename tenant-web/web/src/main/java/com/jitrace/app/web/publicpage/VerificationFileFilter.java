@@ -1,7 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.governance.branddomain.ServedDomains;
+import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.governance.filing.FilingService;
 import com.jitrace.app.governance.filing.VerificationFile;
 import jakarta.inject.Inject;
@@ -25,13 +25,13 @@ public class VerificationFileFilter implements Filter {
     private static final Set<String> READS = Set.of("GET", "HEAD");
 
     private final FilingService filings;
-    private final ServedDomains domains;
+    private final ServedDomainCache servedDomainCache;
     private final BaseUrl platform;
 
     @Inject
-    public VerificationFileFilter(FilingService filings, ServedDomains domains, BaseUrl platform) {
+    public VerificationFileFilter(FilingService filings, ServedDomainCache servedDomainCache, BaseUrl platform) {
         this.filings = filings;
-        this.domains = domains;
+        this.servedDomainCache = servedDomainCache;
         this.platform = platform;
     }
 
@@ -62,7 +62,7 @@ public class VerificationFileFilter implements Filter {
                 .map(BrandDomainFilter::withoutPort)
                 .flatMap(host -> host.equalsIgnoreCase(platform.host())
                         ? Optional.of(FilingService.PLATFORM)
-                        : domains.find(host).map(ServedDomains.ServedDomain::name))
+                        : servedDomainCache.find(host).map(ServedDomainCache.ServedDomain::name))
                 .flatMap(domain -> filings.file(domain, path.substring(1)));
     }
 }

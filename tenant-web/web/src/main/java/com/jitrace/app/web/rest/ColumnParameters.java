@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest;
 
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.table.NamedChoices;
 import jakarta.ws.rs.QueryParam;
 import java.util.List;
@@ -33,7 +33,7 @@ public class ColumnParameters {
         return new NamedChoices(matched, ignored, accepted, skipped);
     }
 
-    public ImportingAtOnce.FileRequest in(String kind, ImportOptions options) {
-        return new ImportingAtOnce.FileRequest(kind, options, choices());
+    public DirectImportService.FileRequest in(String kind, ImportOptions options) {
+        return new DirectImportService.FileRequest(kind, options, choices());
     }
 }

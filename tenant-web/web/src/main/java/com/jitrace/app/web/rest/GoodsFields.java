@@ -29,9 +29,10 @@ public interface GoodsFields {
         if (unit().isPresent()) {
             return new Selection.OfUnit(unit().get());
         }
-        String batch = batch().orElseThrow(() -> Requests.refuse(
+        String batch = batch().orElseThrow(() -> RequestValidation.refuse(
                 "FIELD_MISSING",
                 "Name the goods: \"codes\" (codes and SSCCs), \"unit\", or \"batch\" with \"first\" and \"last\"."));
-        return new Selection.Range(batch, Requests.whole(first(), "first"), Requests.whole(last(), "last"));
+        return new Selection.Range(
+                batch, RequestValidation.whole(first(), "first"), RequestValidation.whole(last(), "last"));
     }
 }

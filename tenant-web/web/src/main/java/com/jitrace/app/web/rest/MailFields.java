@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest;
 
-import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.text.Language;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -13,8 +13,8 @@ public interface MailFields {
     @Schema(description = "The mail's language: en or zh-CN")
     Optional<String> language();
 
-    default Optional<Recipient> recipient() {
-        return mail().map(address -> Recipient.read(address, Language.choose(language(), Optional.empty()))
-                .orElseThrow(() -> Requests.wrongForm("mail", "one address, like name@example.com")));
+    default Optional<MailRecipient> recipient() {
+        return mail().map(address -> MailRecipient.read(address, Language.choose(language(), Optional.empty()))
+                .orElseThrow(() -> RequestValidation.wrongForm("mail", "one address, like name@example.com")));
     }
 }

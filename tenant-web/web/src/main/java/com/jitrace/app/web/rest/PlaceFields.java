@@ -25,7 +25,7 @@ public interface PlaceFields {
 
     private static WebApplicationException refusal(TypedPlace typed) {
         String choices = typed.certain().isEmpty() ? typed.choicesAsTyped(Language.ENGLISH) : "";
-        return Requests.refuse(
+        return RequestValidation.refuse(
                 "PLACE",
                 "The region must be an ISO 3166-2 code like FR-ARA, a name that only one region has, or a Chinese address; the city up to 80 characters."
                         + (choices.isEmpty() ? "" : " It may be one of these: " + choices + "."));

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binds a JSON body to the record or map that a resource takes: {@link JsonInput} checks its limits and {@link BodyForm} its form, JSON-B binds
+ * Binds a JSON body to the record or map that a resource takes: {@link JsonInput} checks its limits and {@link RequestBodyValidator} its form, JSON-B binds
  * it, Bean Validation checks its constraints. A fault is answered with 400 and the field's name.
  * Unknown fields are not refused, so that clients which send them go on working.
  */
@@ -55,13 +55,13 @@ public class RequestBodies implements ReaderInterceptor {
         }
         if (type == Map.class) {
             return JsonBinding.JSONB.fromJson(
-                    BodyForm.checked(json, generic, "").toString(), generic);
+                    RequestBodyValidator.checked(json, generic, "").toString(), generic);
         }
         return bind(json, type, sent -> context.setProperty(SentFields.ATTRIBUTE, sent));
     }
 
     static <T> T bind(JsonObject json, Class<T> type, Consumer<SentFields> fields) {
-        BodyForm form = new BodyForm(json, type, "");
+        RequestBodyValidator form = new RequestBodyValidator(json, type, "");
         T body = JsonBinding.JSONB.fromJson(form.fitting().toString(), type);
         Map<Boolean, Set<String>> byNull =
                 json.keySet().stream().collect(Collectors.partitioningBy(json::isNull, Collectors.toSet()));
@@ -84,7 +84,8 @@ public class RequestBodies implements ReaderInterceptor {
                 .min(Comparator.comparing(
                         violation -> violation.getPropertyPath().toString()))
                 .ifPresent(violation -> {
-                    throw Requests.wrongForm(violation.getPropertyPath().toString(), violation.getMessage());
+                    throw RequestValidation.wrongForm(
+                            violation.getPropertyPath().toString(), violation.getMessage());
                 });
     }
 }

@@ -27,7 +27,7 @@ public class UnofferedFilters implements ContainerRequestFilter {
                 && LISTS.matcher(request.getUriInfo().getPath()).matches()) {
             for (String filter : FILTERS) {
                 if (request.getUriInfo().getQueryParameters().containsKey(filter) && !isOffered(filter)) {
-                    throw Requests.refuse(
+                    throw RequestValidation.refuse(
                             "FILTER",
                             "This list has no filter \"" + filter + "\". Leave it out and choose among the rows.");
                 }

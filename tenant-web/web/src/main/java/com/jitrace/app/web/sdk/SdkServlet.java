@@ -2,8 +2,8 @@ package com.jitrace.app.web.sdk;
 
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.security.Answering;
 import com.jitrace.app.web.security.Problem;
+import com.jitrace.app.web.security.ProblemWriter;
 import com.jitrace.app.web.security.Refusal;
 import com.jitrace.app.web.security.WebSettings;
 import com.jitrace.app.web.template.Templates;
@@ -49,7 +49,7 @@ public class SdkServlet extends HttpServlet {
         } else if (path.isEmpty()) {
             sendPage(request, response);
         } else {
-            Answering.answer(request, response, Refusal.of(Problem.of(404)));
+            ProblemWriter.answer(request, response, Refusal.of(Problem.of(404)));
         }
     }
 
@@ -58,7 +58,7 @@ public class SdkServlet extends HttpServlet {
         if (id.matches(PackTemplate.ID_PATTERN)) {
             send(template.zip(id, settings.baseUrl()), "application/zip", response);
         } else {
-            Answering.answer(request, response, Refusal.of(WRONG_ID));
+            ProblemWriter.answer(request, response, Refusal.of(WRONG_ID));
         }
     }
 

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds a secret to every new session, whichever code creates it. */
 final class BoundRequest extends HttpServletRequestWrapper {
-    private final Sessions sessions;
+    private final SessionGuard sessions;
     private final HttpServletResponse response;
 
-    BoundRequest(HttpServletRequest request, HttpServletResponse response, Sessions sessions) {
+    BoundRequest(HttpServletRequest request, HttpServletResponse response, SessionGuard sessions) {
         super(request);
         this.sessions = sessions;
         this.response = response;

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.security;
 
 import com.jitrace.app.exchange.epcis.format.DocumentLimits;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import java.util.regex.Pattern;
 
 /** What the security filter must know of the paths of EPCIS, which are not among the REST operations. */
@@ -15,10 +15,10 @@ final class EpcisPaths {
     }
 
     /** Events list codes, so the key of a till or of a report reads none. */
-    static Scope scope(RequestFacts asked) {
+    static ApiKeyScope scope(RequestFacts asked) {
         boolean captures =
                 CAPTURE.matcher(asked.path()).matches() || (asked.path().equals("/epcis/events") && !asked.reads());
-        return captures ? Scope.CAPTURE : Scope.EXCHANGE;
+        return captures ? ApiKeyScope.CAPTURE : ApiKeyScope.EXCHANGE;
     }
 
     static long bodyBytesMax(String path) {

@@ -12,17 +12,17 @@ public class ErrorPage extends HttpServlet {
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
         if (request.getDispatcherType() != DispatcherType.ERROR) {
-            Answering.answer(request, response, Refusal.of(Problem.of(404)));
+            ProblemWriter.answer(request, response, Refusal.of(Problem.of(404)));
             return;
         }
         Object thrown = request.getAttribute(RequestDispatcher.ERROR_EXCEPTION);
         Object status = request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE);
         if (thrown instanceof Throwable trouble) {
-            Answering.answer(
+            ProblemWriter.answer(
                     request, response, ExceptionResponses.explain(trouble, request.getUserPrincipal() != null));
         } else {
             int code = status instanceof Integer number && number >= 400 ? number : 500;
-            Answering.answer(request, response, Refusal.of(Problem.of(code)));
+            ProblemWriter.answer(request, response, Refusal.of(Problem.of(code)));
         }
     }
 }

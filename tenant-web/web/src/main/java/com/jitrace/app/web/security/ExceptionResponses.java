@@ -1,12 +1,12 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.json.UnreadableJson;
-import com.jitrace.app.limit.Busy;
-import com.jitrace.app.organisation.account.NotAllowed;
-import com.jitrace.app.organisation.session.FactorDue;
+import com.jitrace.app.json.UnreadableJsonException;
+import com.jitrace.app.limit.NoFreeSlotException;
+import com.jitrace.app.organisation.account.AccessDeniedException;
+import com.jitrace.app.organisation.session.FactorRequiredException;
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
-import com.jitrace.app.organisation.tenancy.LostRace;
-import com.jitrace.app.sync.chainstatus.ChainUnavailable;
+import com.jitrace.app.organisation.tenancy.TransactionConflict;
+import com.jitrace.app.sync.chainstatus.ChainUnavailableException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
@@ -50,27 +50,27 @@ final class ExceptionResponses {
     static Refusal explain(Throwable thrown, boolean signedIn) {
         @Nullable Throwable cause = thrown;
         for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
-            if (cause instanceof NotAllowed) {
+            if (cause instanceof AccessDeniedException) {
                 return notAllowed(signedIn);
             }
-            if (cause instanceof ChainUnavailable still) {
+            if (cause instanceof ChainUnavailableException still) {
                 return standsStill(still);
             }
-            if (cause instanceof FactorDue) {
+            if (cause instanceof FactorRequiredException) {
                 return Refusal.of(new Problem(
                         403,
                         "SECOND_FACTOR",
                         "Confirm that it is you",
                         "Nothing was done. Show your second factor at /console/confirm.xhtml, then repeat the step."));
             }
-            if (cause instanceof Busy) {
+            if (cause instanceof NoFreeSlotException) {
                 return busy();
             }
             if (cause instanceof SQLException sql
                     && String.valueOf(sql.getSQLState()).startsWith(CONNECTION_STATES)) {
                 return databaseAway(sql);
             }
-            if (cause instanceof UnreadableJson unreadable) {
+            if (cause instanceof UnreadableJsonException unreadable) {
                 return unreadable(String.valueOf(unreadable.getMessage()));
             }
             if (cause instanceof LimitedBody.TooLarge large) {
@@ -98,7 +98,7 @@ final class ExceptionResponses {
             return databaseAway(thrown);
         }
         // it was repeated already, so many others want the same rows
-        return LostRace.isIn(thrown) ? busy() : broken(thrown);
+        return TransactionConflict.isIn(thrown) ? busy() : broken(thrown);
     }
 
     static Refusal notAllowed(boolean signedIn) {
@@ -112,7 +112,7 @@ final class ExceptionResponses {
         return Refusal.of(new Problem(400, "BAD_REQUEST", "Bad request", why));
     }
 
-    private static Refusal standsStill(ChainUnavailable still) {
+    private static Refusal standsStill(ChainUnavailableException still) {
         return new Refusal(
                 new Problem(
                         503,
@@ -120,7 +120,7 @@ final class ExceptionResponses {
                         "The network stands still",
                         "Nothing was recorded: " + still.why().sentence()
                                 + ". What was accepted before waits and is kept; reading goes on. Try again later."),
-                Map.of("Retry-After", String.valueOf(ChainUnavailable.RETRY_AFTER_SECONDS)));
+                Map.of("Retry-After", String.valueOf(ChainUnavailableException.RETRY_AFTER_SECONDS)));
     }
 
     private static Refusal busy() {
@@ -130,8 +130,8 @@ final class ExceptionResponses {
                         "BUSY",
                         "The server is busy",
                         "Too many requests of this kind came at the same time, so nothing was done. Try again in "
-                                + Busy.RETRY_AFTER_SECONDS + " seconds."),
-                Map.of("Retry-After", String.valueOf(Busy.RETRY_AFTER_SECONDS)));
+                                + NoFreeSlotException.RETRY_AFTER_SECONDS + " seconds."),
+                Map.of("Retry-After", String.valueOf(NoFreeSlotException.RETRY_AFTER_SECONDS)));
     }
 
     private static Refusal databaseAway(Throwable why) {
@@ -141,9 +141,9 @@ final class ExceptionResponses {
                         503,
                         "DATABASE",
                         "The database does not answer",
-                        "Try again in " + Busy.RETRY_AFTER_SECONDS
+                        "Try again in " + NoFreeSlotException.RETRY_AFTER_SECONDS
                                 + " seconds. Before you repeat a change, look whether it was stored."),
-                Map.of("Retry-After", String.valueOf(Busy.RETRY_AFTER_SECONDS)));
+                Map.of("Retry-After", String.valueOf(NoFreeSlotException.RETRY_AFTER_SECONDS)));
     }
 
     private static Refusal savedMeanwhile(Throwable thrown) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Protects the headers of {@link AnswerHeaders} from changes, and removes headers that name the server's software. PrimeFaces sets a policy with a
+ * Protects the headers of {@link SecurityHeaders} from changes, and removes headers that name the server's software. PrimeFaces sets a policy with a
  * nonce of its own: on console pages this nonce is added to our policy, elsewhere it is ignored.
  */
 final class GuardedAnswer extends HttpServletResponseWrapper {
@@ -58,8 +58,8 @@ final class GuardedAnswer extends HttpServletResponseWrapper {
             return name.equalsIgnoreCase(MAY_CHANGE) || !headers.containsKey(name);
         }
         Matcher nonce = NONCE.matcher(value == null ? "" : value);
-        if (AnswerHeaders.isConsole(path) && nonce.find()) {
-            headers.put(POLICY, AnswerHeaders.policy(path, nonce.group(1)));
+        if (SecurityHeaders.isConsole(path) && nonce.find()) {
+            headers.put(POLICY, SecurityHeaders.policy(path, nonce.group(1)));
             super.setHeader(POLICY, headers.get(POLICY));
         }
         return false;

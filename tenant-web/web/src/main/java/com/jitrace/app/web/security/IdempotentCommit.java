@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Commits the work of a request with an {@code Idempotency-Key} together with its answer, as soon as the resource has returned. The servlet filter
+ * Commits the work of a request with an {@code IdempotencyFilter-Key} together with its answer, as soon as the resource has returned. The servlet filter
  * cannot do that, because a server may end the transactions that a servlet leaves open.
  */
 @Provider
@@ -22,7 +22,7 @@ public class IdempotentCommit implements ContainerResponseFilter {
 
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-        if (request.getProperty(Idempotency.Running.ATTRIBUTE) instanceof Idempotency.Running running) {
+        if (request.getProperty(IdempotencyFilter.Running.ATTRIBUTE) instanceof IdempotencyFilter.Running running) {
             switch (response.getEntity()) {
                 case null -> running.end(answer(response, ""));
                 case String text

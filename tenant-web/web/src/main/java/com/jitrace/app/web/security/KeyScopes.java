@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.app.web.security.operation.RestOperation;
 import com.jitrace.app.web.security.operation.RestOperations;
@@ -26,16 +26,18 @@ final class KeyScopes {
                 : refused("An API key is for programs: use it under /api/.");
     }
 
-    Scope needed(RequestFacts asked) {
+    ApiKeyScope needed(RequestFacts asked) {
         if (EpcisPaths.contains(asked.path())) {
             return EpcisPaths.scope(asked);
         }
 
-        return asked.among(operations).map(RestOperation::scope).orElse(asked.reads() ? Scope.READ : Scope.ALL);
+        return asked.among(operations)
+                .map(RestOperation::scope)
+                .orElse(asked.reads() ? ApiKeyScope.READ : ApiKeyScope.ALL);
     }
 
-    static Optional<Refusal> refuseWithout(Scope needed, Set<?> scopes) {
-        return scopes.contains(Scope.ALL) || scopes.contains(needed)
+    static Optional<Refusal> refuseWithout(ApiKeyScope needed, Set<?> scopes) {
+        return scopes.contains(ApiKeyScope.ALL) || scopes.contains(needed)
                 ? Optional.empty()
                 : refused("This key is not for that; it needs the scope " + needed + ".");
     }

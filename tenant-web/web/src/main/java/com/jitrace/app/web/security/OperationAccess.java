@@ -1,7 +1,7 @@
 package com.jitrace.app.web.security;
 
+import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.NotAllowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.security.operation.RestOperation;
 import jakarta.annotation.Priority;
@@ -44,7 +44,7 @@ public class OperationAccess implements ContainerRequestFilter {
         }
         List<Role> roles = operation.roles();
         if (!roles.isEmpty() && roles.stream().noneMatch(user.required()::has)) {
-            throw new NotAllowed("your role does not allow this");
+            throw new AccessDeniedException("your role does not allow this");
         }
     }
 }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.limit.Slots;
-import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.session.Caller;
-import com.jitrace.app.organisation.session.KeptSessions;
+import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.session.UserSessionStore;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.address.RegionSources;
 import com.jitrace.app.web.security.address.TrustedProxies;
@@ -58,12 +58,13 @@ public class SecurityFilter implements Filter {
     /** Request attribute: the scopes of the API key in the request. */
     public static final String KEY_SCOPES = "jitrace.key-scopes";
 
-    /** Request attribute: see {@link Caller#keyLine}. */
+    /** Request attribute: see {@link RequestOrigin#keyLine}. */
     public static final String KEY_LINE = "jitrace.key-line";
 
     private static final Logger LOG = Logger.getLogger(SecurityFilter.class.getName());
     private static final int NONCE_BYTES = 18;
-    private final LargeBodies largeBodies = new LargeBodies(Runtime.getRuntime().maxMemory());
+    private final LargeBodySlots largeBodies =
+            new LargeBodySlots(Runtime.getRuntime().maxMemory());
     private final SignInSlots signIns = new SignInSlots();
     private final TrustedProxies proxies;
     private final RegionSources regions;
@@ -72,15 +73,15 @@ public class SecurityFilter implements Filter {
     private final List<Rule> rules;
     private final BodyRule bodies;
     private final KeyScopes keyScopes;
-    private final AnswerHeaders answerHeaders;
-    private final Sessions sessions;
+    private final SecurityHeaders answerHeaders;
+    private final SessionGuard sessions;
     private final CurrentUser currentUser;
     private final RandomGenerator random;
 
     @Inject
     public SecurityFilter(
             WebSettings settings,
-            Sessions sessions,
+            SessionGuard sessions,
             CurrentUser currentUser,
             RandomGenerator random,
             RestOperations operations) {
@@ -91,13 +92,13 @@ public class SecurityFilter implements Filter {
         this.regions = settings.regions();
         this.unlistedProxy = new UnlistedProxyWarning(proxies);
         this.rules = List.of(new PathRule(), new MethodRule(), bodies, new OriginRule(hosts));
-        this.answerHeaders = new AnswerHeaders(settings.tls());
+        this.answerHeaders = new SecurityHeaders(settings.tls());
         this.sessions = sessions;
         this.currentUser = currentUser;
         this.random = random;
     }
 
-    /** Produces the web settings, {@link Sessions} and {@link RestOperations} once. */
+    /** Produces the web settings, {@link SessionGuard} and {@link RestOperations} once. */
     @ApplicationScoped
     static class Settled {
         @Produces
@@ -113,8 +114,9 @@ public class SecurityFilter implements Filter {
 
         @Produces
         @jakarta.inject.Singleton
-        Sessions sessions(WebSettings settings, RandomGenerator random, Accounts accounts, KeptSessions kept) {
-            return new Sessions(settings.tls(), random, accounts::standing, kept);
+        SessionGuard sessions(
+                WebSettings settings, RandomGenerator random, AccountService accountService, UserSessionStore kept) {
+            return new SessionGuard(settings.tls(), random, accountService::standing, kept);
         }
 
         @Produces
@@ -145,7 +147,7 @@ public class SecurityFilter implements Filter {
                 .or(() -> stranger(request, asked))
                 .or(() -> keyScopes.refuse(asked, request.getAttribute(KEY_SCOPES)));
         if (refusal.isPresent()) {
-            Answering.answer(request, response, refusal.get());
+            ProblemWriter.answer(request, response, refusal.get());
             return;
         }
         HttpSession session = request.getSession(false);
@@ -158,14 +160,14 @@ public class SecurityFilter implements Filter {
         }
         long bodyBytesMax = bodies.limit(asked);
         HttpServletRequest limited = new LimitedRequest(request, bodyBytesMax);
-        try (Slots.Slot slot = largeBodies.admit(asked, bodyBytesMax, request.getUserPrincipal() != null);
-                Slots.Slot ofSignIn = signIns.admit(asked, limited);
-                Caller.Visit visit = SessionTrust.of(request)
+        try (WorkSlots.Slot slot = largeBodies.admit(asked, bodyBytesMax, request.getUserPrincipal() != null);
+                WorkSlots.Slot ofSignIn = signIns.admit(asked, limited);
+                RequestOrigin.Visit visit = SessionTrust.of(request)
                         .caller(ClientAddress.of(request), Objects.toString(request.getAttribute(KEY_LINE), ""))
                         .enter()) {
             chain.doFilter(new BoundRequest(limited, response, sessions), response);
         } catch (IOException | ServletException | RuntimeException broken) {
-            Answering.answer(
+            ProblemWriter.answer(
                     request,
                     response,
                     ExceptionResponses.explain(broken, currentUser.who().isPresent()));
@@ -216,7 +218,7 @@ public class SecurityFilter implements Filter {
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
             response.setHeader("Location", asked.rawPath());
         } else {
-            Answering.answer(request, response, Refusal.of(Problem.of(401)));
+            ProblemWriter.answer(request, response, Refusal.of(Problem.of(401)));
         }
     }
 
@@ -235,7 +237,7 @@ public class SecurityFilter implements Filter {
         } else if (who.isEmpty()) {
             askToSignIn(request, response, asked);
         } else if (!PageAccess.allows(asked.path(), who.get())) {
-            Answering.answer(request, response, ExceptionResponses.notAllowed(true));
+            ProblemWriter.answer(request, response, ExceptionResponses.notAllowed(true));
         } else {
             return false;
         }
@@ -254,7 +256,7 @@ public class SecurityFilter implements Filter {
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
             response.setHeader("Location", SessionTrust.of(request).door());
         } else {
-            Answering.answer(request, response, ExceptionResponses.notAllowed(false));
+            ProblemWriter.answer(request, response, ExceptionResponses.notAllowed(false));
         }
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.organisation.factor.Assurances;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.factor.SessionAssuranceService;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -9,13 +9,13 @@ import jakarta.servlet.http.HttpServletRequest;
  *
  * @param session the hash by which it is kept
  */
-public record SessionTrust(String session, Assurances.Level level) {
+public record SessionTrust(String session, SessionAssuranceService.Level level) {
     private static final String ATTRIBUTE = "jitrace.trust";
 
     static SessionTrust of(HttpServletRequest request) {
         return request.getAttribute(ATTRIBUTE) instanceof SessionTrust trust
                 ? trust
-                : new SessionTrust("", Assurances.Level.ENDED);
+                : new SessionTrust("", SessionAssuranceService.Level.ENDED);
     }
 
     /** Notes itself at the request, and says whether the request counts as signed in. */
@@ -37,8 +37,11 @@ public record SessionTrust(String session, Assurances.Level level) {
         };
     }
 
-    Caller caller(String address, String keyLine) {
-        return new Caller(
-                address, session, level == Assurances.Level.STALE || level == Assurances.Level.MUST_SHOW, keyLine);
+    RequestOrigin caller(String address, String keyLine) {
+        return new RequestOrigin(
+                address,
+                session,
+                level == SessionAssuranceService.Level.STALE || level == SessionAssuranceService.Level.MUST_SHOW,
+                keyLine);
     }
 }

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.security;
 
-import com.jitrace.app.governance.support.UsingSupportAccess;
+import com.jitrace.app.governance.support.SupportSessionService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SupportGrant;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.inject.Inject;
 import jakarta.servlet.Filter;
@@ -38,13 +38,13 @@ public class SupportFilter implements Filter {
             403, "SUPPORT_READS_ONLY", "Support access is read only", "Nothing was changed. Ask the brand to do it."));
 
     private final CurrentUser user;
-    private final UsingSupportAccess support;
+    private final SupportSessionService supportSessionService;
     private final WebSettings settings;
 
     @Inject
-    public SupportFilter(CurrentUser user, UsingSupportAccess support, WebSettings settings) {
+    public SupportFilter(CurrentUser user, SupportSessionService supportSessionService, WebSettings settings) {
         this.user = user;
-        this.support = support;
+        this.supportSessionService = supportSessionService;
         this.settings = settings;
     }
 
@@ -80,8 +80,8 @@ public class SupportFilter implements Filter {
             return Optional.of(READ_ONLY);
         }
         ClientAddress.find(request, settings.proxies());
-        try (Caller.Visit visit = new Caller(ClientAddress.of(request)).enter()) {
-            Optional<SupportGrant> grant = support.enter(brand, asked.rawPath());
+        try (RequestOrigin.Visit visit = new RequestOrigin(ClientAddress.of(request)).enter()) {
+            Optional<SupportGrant> grant = supportSessionService.enter(brand, asked.rawPath());
             if (grant.isPresent()) {
                 request.setAttribute(GRANT, grant.get());
                 return Optional.empty();

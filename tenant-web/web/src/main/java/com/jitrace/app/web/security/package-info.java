@@ -17,8 +17,8 @@
  *   <tr><td>a closed chain hides sales from outsiders, and consumers can still check codes
  *       <td>{@code ClosedChainTest}, {@code ClosedChainIT}
  *   <tr><td>two brands do not share a partner by inviting the same name <td>{@code BetweenOrganisationsIT}
- *   <tr><td>a demoted administrator cannot take the role back <td>{@code TeamTest}
- *   <tr><td>an operator cannot take over another operator's account <td>{@code TeamTest}, {@code PasswordLinkTest}
+ *   <tr><td>a demoted administrator cannot take the role back <td>{@code TeamServiceTest}
+ *   <tr><td>an operator cannot take over another operator's account <td>{@code TeamServiceTest}, {@code PasswordLinkTest}
  *   <tr><td>a failed sign-in has the same text, status and duration for known and unknown names
  *       <td>{@code OperatorJourneyIT}, {@code SignInTimesIT}, {@code FailedSignInsTest}
  *   <tr><td>password guessing does not lock out users in other subnets <td>{@code FailedSignInsTest}
@@ -26,7 +26,7 @@
  *       {@code TransportsIT}, {@code CodeExportsIT}
  *   <tr><td>only its opener or the brand can weaken a transport's watch <td>{@code TransportsIT}
  *   <tr><td>one network cannot accuse a partner, warn other consumers or fill an inbox <td>{@code OneSourceIT},
- *       {@code VoicesTest}
+ *       {@code SourceContributionsTest}
  *   <tr><td>a request cannot be approved by an account that the requester has just created, if somebody else could
  *       approve it <td>{@code LinksOfPeopleTest}
  *   <tr><td>a request cannot be approved by an account that the requester has just reset <td>{@code LinksOfPeopleTest}
@@ -43,17 +43,17 @@
  *   <tr><td>a slow identity provider does not delay other providers; an expired secret is reported
  *       <td>{@code VendorSignOnIT}
  *   <tr><td>the application form reveals no partner, reserves no name, and stays usable when flooded
- *       <td>{@code ApplyingTest}
- *   <tr><td>owners' item lists have rate and storage limits <td>{@code PublicBoundsIT}, {@code OwnerBackupsTest}
+ *       <td>{@code BrandApplicationServiceTest}
+ *   <tr><td>owners' item lists have rate and storage limits <td>{@code PublicBoundsIT}, {@code OwnerBackupServiceTest}
  *   <tr><td>reports about a single code cannot fill a brand's inbox <td>{@code ReportLimitsTest}
  *   <tr><td>personal data has a retention period or can be erased <td>{@code ReportLimitsTest},
- *       {@code SecurityLogTest}, {@code ClaimingItemsTest}, {@code SweepingTest}
- *   <tr><td>responses stored for idempotent requests contain no secrets <td>{@code IdempotencyIT}
+ *       {@code SecurityLogTest}, {@code ItemClaimServiceTest}, {@code SweepingTest}
+ *   <tr><td>responses stored for idempotent requests contain no secrets <td>{@code IdempotencyFilterIT}
  *   <tr><td>an account with a second factor cannot be used with the password alone <td>{@code OperatorJourneyIT}
  *   <tr><td>a one-time code or passkey response is accepted only once <td>{@code FactorsIT}, {@code OperatorJourneyIT}
- *   <tr><td>a user removed at the identity provider loses access within five minutes <td>{@code SigningOnIT},
+ *   <tr><td>a user removed at the identity provider loses access within five minutes <td>{@code SignOnServiceIT},
  *       {@code SignOnWithKeycloak}
- *   <tr><td>an API key can be replaced without downtime <td>{@code ManagingKeysTest}
+ *   <tr><td>an API key can be replaced without downtime <td>{@code ApiKeyServiceTest}
  *   <tr><td>no mail is lost if the mail server is down for a day <td>{@code MailIT}
  *   <tr><td>no mail is lost if the mail server refuses the login, the sender or relaying <td>{@code MailIT},
  *       {@code MailFaultsIT}
@@ -64,13 +64,13 @@
  *   <tr><td>a restore with the access file brings back no removed administrator or old password
  *       <td>{@code AccessAfterRestoreIT}, {@code BackupIT}
  *   <tr><td>submission numbers are not reused after a restore <td>{@code RestoreIT}, {@code BackupIT}
- *   <tr><td>a crash while the key-encryption key is replaced loses nothing <td>{@code ReplacingKeyTest},
+ *   <tr><td>a crash while the key-encryption key is replaced loses nothing <td>{@code MasterKeyRotationTest},
  *       {@code CommandLineTest}
  *   <tr><td>an organisation can leave with its data, and consumers can still check its codes <td>{@code LeavingIT},
  *       {@code OperatorJourneyIT}
  *   <tr><td>a brand is warned before its licence ends, and sold goods can be checked afterwards <td>{@code LicencesIT}
  *   <tr><td>suspending a brand does not block sales, checks, recalls or owners <td>{@code LicencesIT},
- *       {@code RecoveringItemsTest}
+ *       {@code ItemRecoveryServiceTest}
  *   <tr><td>support access is read-only and logged; it ends on expiry or when its grantor loses the right
  *       <td>{@code SupportAccessIT}
  *   <tr><td>a brand's domain serves no other brand, no console and no owner's key <td>{@code BrandDomainsIT}

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.template;
 
-import com.jitrace.app.governance.legal.PublishingLegalPages;
+import com.jitrace.app.governance.legal.LegalPageService;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -13,15 +13,15 @@ import java.util.List;
 public class LegalLinks {
     public record LegalLink(String id, String address, String label) {}
 
-    private final PublishingLegalPages pages;
+    private final LegalPageService legalPageService;
 
     @Inject
-    LegalLinks(PublishingLegalPages pages) {
-        this.pages = pages;
+    LegalLinks(LegalPageService legalPageService) {
+        this.legalPageService = legalPageService;
     }
 
     public List<LegalLink> in(Texts text) {
-        return pages.kinds().stream()
+        return legalPageService.kinds().stream()
                 .map(kind -> new LegalLink(
                         kind.id(),
                         "/legal/" + kind.id() + "?lang=" + text.language().tag(),

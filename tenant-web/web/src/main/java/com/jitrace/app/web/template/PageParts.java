@@ -1,6 +1,6 @@
 package com.jitrace.app.web.template;
 
-import com.jitrace.app.governance.filing.Filing;
+import com.jitrace.app.governance.filing.DomainFiling;
 import com.jitrace.app.sync.chainstatus.PublicChainFacts;
 import com.jitrace.app.web.security.SecurityFilter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -54,7 +54,7 @@ public final class PageParts {
         return chainClosed;
     }
 
-    public List<Filing.FooterLine> filings() {
+    public List<DomainFiling.FooterLine> filings() {
         return rules.filings(request);
     }
 

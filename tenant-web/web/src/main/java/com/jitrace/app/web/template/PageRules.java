@@ -1,7 +1,7 @@
 package com.jitrace.app.web.template;
 
-import com.jitrace.app.governance.branddomain.ServedDomains.ServedDomain;
-import com.jitrace.app.governance.filing.Filing;
+import com.jitrace.app.governance.branddomain.ServedDomainCache.ServedDomain;
+import com.jitrace.app.governance.filing.DomainFiling;
 import com.jitrace.app.governance.filing.FilingService;
 import com.jitrace.app.governance.legal.MapSettingService;
 import com.jitrace.app.web.security.SecurityFilter;
@@ -25,7 +25,7 @@ public class PageRules {
     }
 
     /** Those of the domain under which the request came. */
-    public List<Filing.FooterLine> filings(ServletRequest request) {
+    public List<DomainFiling.FooterLine> filings(ServletRequest request) {
         return filings.footer(
                 request.getAttribute(SecurityFilter.BRAND_DOMAIN) instanceof ServedDomain domain
                         ? domain.name()

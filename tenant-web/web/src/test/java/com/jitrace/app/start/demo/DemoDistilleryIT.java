@@ -2,28 +2,28 @@ package com.jitrace.app.start.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.scananalysis.StoringChecks;
-import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.goods.arrival.ConfirmingDeliveries;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.DescribingProducts;
-import com.jitrace.app.goods.code.ExportingCodes;
-import com.jitrace.app.goods.code.FetchingCodeExports;
-import com.jitrace.app.goods.code.OrderingCodes;
-import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.governance.tier.AdmittingPartners;
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.ApiKeys;
+import com.jitrace.app.consumer.scananalysis.CheckWriter;
+import com.jitrace.app.consumer.verification.VerdictService;
+import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.catalogue.ProductService;
+import com.jitrace.app.goods.code.CodeDownloadService;
+import com.jitrace.app.goods.code.CodeExportService;
+import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.goods.movement.MovementService;
+import com.jitrace.app.governance.tier.PartnerAdmissionService;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.ApiKeyIssuer;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.approval.TwoPersons;
-import com.jitrace.app.organisation.job.Jobs;
-import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.organisation.site.ManagingSites;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.supply.assembly.DesigningProducts;
-import com.jitrace.app.supply.part.Allotting;
-import com.jitrace.app.supply.part.Specifying;
+import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.organisation.job.JobService;
+import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.organisation.site.SiteService;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.supply.assembly.BillOfMaterialService;
+import com.jitrace.app.supply.part.AllotmentService;
+import com.jitrace.app.supply.part.SpecificationService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.web.testing.ApiClient;
@@ -41,30 +41,31 @@ class DemoDistilleryIT {
 
     private static DemoDistillery distillery() {
         DemoMakers makers = new DemoMakers(
-                the(DescribingProducts.class),
-                the(Catalogue.class),
-                the(Specifying.class),
-                the(DesigningProducts.class),
-                the(Allotting.class));
+                the(ProductService.class),
+                the(ProductCatalogue.class),
+                the(SpecificationService.class),
+                the(BillOfMaterialService.class),
+                the(AllotmentService.class));
         DemoSilentPartner silent = new DemoSilentPartner(
-                the(AdmittingPartners.class),
-                the(RecordingMovements.class),
-                the(ConfirmingDeliveries.class),
-                the(Partners.class));
+                the(PartnerAdmissionService.class),
+                the(MovementService.class),
+                the(DeliveryConfirmationService.class),
+                the(PartnerLookup.class));
         return new DemoDistillery(
-                new DemoAccounts(the(Accounts.class), the(ApiKeys.class), the(CurrentUser.class), new SecureRandom()),
+                new DemoAccounts(
+                        the(AccountService.class), the(ApiKeyIssuer.class), the(CurrentUser.class), new SecureRandom()),
                 new DemoDistilleryGoods(
                         makers,
-                        the(OrderingCodes.class),
-                        the(RecordingMovements.class),
+                        the(CodeOrderService.class),
+                        the(MovementService.class),
                         silent,
-                        the(ManagingSites.class)),
+                        the(SiteService.class)),
                 new DemoExport(
-                        the(ExportingCodes.class),
-                        the(TwoPersons.class),
-                        the(Jobs.class),
-                        the(FetchingCodeExports.class)),
-                new DemoCityChecks(the(Verifying.class), the(StoringChecks.class), APPLICATION.clock()));
+                        the(CodeExportService.class),
+                        the(ApprovalService.class),
+                        the(JobService.class),
+                        the(CodeDownloadService.class)),
+                new DemoCityChecks(the(VerdictService.class), the(CheckWriter.class), APPLICATION.clock()));
     }
 
     @Test
@@ -75,14 +76,14 @@ class DemoDistilleryIT {
             distillery()
                     .make(
                             new DemoFile(file, "test"),
-                            the(Organisations.class).named(brand.name()).orElseThrow(),
+                            the(OrganisationDirectory.class).named(brand.name()).orElseThrow(),
                             new Settling());
             return true;
         });
         APPLICATION.settleAndPublish();
 
-        ApiClient admin =
-                ApiClient.of(the(Accounts.class).byLogin("baijiu-admin@demo").orElseThrow());
+        ApiClient admin = ApiClient.of(
+                the(AccountService.class).byLogin("baijiu-admin@demo").orElseThrow());
         assertThat(admin.list("alerts?lang=zh-CN"))
                 .map(alert -> alert.getString("strength") + " " + alert.getString("what"))
                 .containsExactly("STRONG 汕头示例商贸的40件商品在广东省深圳市被扫码。");

@@ -2,24 +2,24 @@ package com.jitrace.app.start.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.extension.ChoosingPacks;
 import com.jitrace.app.extension.InstalledPacks;
 import com.jitrace.app.extension.PackDescription;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.DescribingProducts;
-import com.jitrace.app.goods.code.ExportingCodes;
-import com.jitrace.app.goods.code.FetchingCodeExports;
-import com.jitrace.app.goods.code.OrderingCodes;
-import com.jitrace.app.goods.lot.DatingLots;
-import com.jitrace.app.goods.movement.RecordingMovements;
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.ApiKeys;
+import com.jitrace.app.extension.PackSettingsService;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.catalogue.ProductService;
+import com.jitrace.app.goods.code.CodeDownloadService;
+import com.jitrace.app.goods.code.CodeExportService;
+import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.goods.lot.LotService;
+import com.jitrace.app.goods.movement.MovementService;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.ApiKeyIssuer;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.approval.TwoPersons;
-import com.jitrace.app.organisation.job.Jobs;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.passport.writing.WritingPassports;
+import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.organisation.job.JobService;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.passport.writing.PassportService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.web.testing.ApiClient;
@@ -37,21 +37,22 @@ class DemoPacksIT {
 
     private static DemoPacks demoPacks() {
         DemoExampleProducts products = new DemoExampleProducts(
-                the(DescribingProducts.class),
-                the(Catalogue.class),
-                the(DatingLots.class),
-                the(WritingPassports.class),
+                the(ProductService.class),
+                the(ProductCatalogue.class),
+                the(LotService.class),
+                the(PassportService.class),
                 APPLICATION.clock());
         return new DemoPacks(
                 the(InstalledPacks.class),
-                the(ChoosingPacks.class),
-                new DemoAccounts(the(Accounts.class), the(ApiKeys.class), the(CurrentUser.class), new SecureRandom()),
-                new DemoExampleItems(products, the(OrderingCodes.class), the(RecordingMovements.class)),
+                the(PackSettingsService.class),
+                new DemoAccounts(
+                        the(AccountService.class), the(ApiKeyIssuer.class), the(CurrentUser.class), new SecureRandom()),
+                new DemoExampleItems(products, the(CodeOrderService.class), the(MovementService.class)),
                 new DemoExport(
-                        the(ExportingCodes.class),
-                        the(TwoPersons.class),
-                        the(Jobs.class),
-                        the(FetchingCodeExports.class)));
+                        the(CodeExportService.class),
+                        the(ApprovalService.class),
+                        the(JobService.class),
+                        the(CodeDownloadService.class)));
     }
 
     @Test
@@ -63,7 +64,7 @@ class DemoPacksIT {
             brand.as(Role.BRAND_ADMIN, () -> {
                 packs.make(
                         new DemoFile(file, "test"),
-                        the(Organisations.class).named(brand.name()).orElseThrow(),
+                        the(OrganisationDirectory.class).named(brand.name()).orElseThrow(),
                         packs.missing(new DemoFile(file, "test")),
                         new Settling());
                 return true;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.testing.TestApplication;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -18,7 +18,7 @@ final class Settling implements DemoJourney.ChainWait {
                         .find(organisation, row)
                         .orElseThrow()
                         .state()
-                == OutboxRow.State.FINAL);
+                == OutboxMessage.State.FINAL);
     }
 
     /** On another thread, as in the product: jobs must not change the user of the demo's request. */

@@ -2,7 +2,7 @@ package com.jitrace.app.web.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.resolver.Linking;
+import com.jitrace.app.consumer.resolver.DigitalLinkResolver;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.chain.gateway.ChainGateway;
@@ -20,6 +20,7 @@ class GtinsOffTheChainIT {
                 "gtin." + Hash.over(gtin.getBytes(StandardCharsets.US_ASCII)).hex();
         assertThat(TestApplication.running().the(ChainGateway.class).state(key).value())
                 .isEmpty();
-        assertThat(TestApplication.running().the(Linking.class).brandOf(gtin)).contains(brand.organisation.id());
+        assertThat(TestApplication.running().the(DigitalLinkResolver.class).brandOf(gtin))
+                .contains(brand.organisation.id());
     }
 }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.epcis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.outcome.BlockReason;
-import com.jitrace.app.governance.tier.Preset;
+import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -23,7 +23,8 @@ class ContractManufacturerIT {
 
     @BeforeAll
     static void authorise() {
-        PARTNER.authorise(TestPartner.scope(Preset.CONTRACT_MANUFACTURER.acts().toArray(String[]::new)));
+        PARTNER.authorise(TestPartner.scope(
+                AuthorisationPreset.CONTRACT_MANUFACTURER.acts().toArray(String[]::new)));
     }
 
     @Test

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.exchange.epcis.format.DocumentLimits;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.exchange.epcis.format.EventHash;
-import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
@@ -48,7 +48,7 @@ class DocumentFormsIT extends TabletTrade {
                                 .the(EpcisEventRepository.class)
                                 .append(
                                         List.of(new EpcisEventRepository.NewEvent(
-                                                new KeptEvent(text, EventHash.id(earlier), earlier, false), 0)),
+                                                new ValidatedEvent(text, EventHash.id(earlier), earlier, false), 0)),
                                         0));
         assertThat(MAKER.captured(text).getInt("repeated")).isOne();
     }

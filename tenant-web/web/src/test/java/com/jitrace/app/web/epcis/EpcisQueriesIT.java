@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.DocumentWriter;
 import com.jitrace.app.exchange.epcis.format.Epc;
-import com.jitrace.app.exchange.epcis.format.Syntax;
-import com.jitrace.app.exchange.epcis.query.NewEvents;
+import com.jitrace.app.exchange.epcis.format.EpcisSyntax;
+import com.jitrace.app.exchange.epcis.query.NewEventFinder;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -163,11 +163,11 @@ class EpcisQueriesIT {
                 .containsExactly("shipping", "receiving");
         List<JsonObject> all = MAKER.events("");
         BRAND.assertRebuildsTheSame();
-        for (Syntax syntax : Syntax.values()) {
+        for (EpcisSyntax syntax : EpcisSyntax.values()) {
             String export = new DocumentWriter(
                             syntax, false, APPLICATION.clock().millis())
                     .document(APPLICATION
-                            .the(NewEvents.class)
+                            .the(NewEventFinder.class)
                             .after(BRAND.organisation.id(), 0, Map.of())
                             .events());
             assertThat(MAKER.captured(export).getInt("repeated")).isEqualTo(all.size());

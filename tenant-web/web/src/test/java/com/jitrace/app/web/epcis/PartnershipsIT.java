@@ -9,9 +9,9 @@ import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.recall.AnsweringRecalls;
+import com.jitrace.app.supply.recall.RecallAnswerService;
 import com.jitrace.app.supply.recall.RecallProgress;
-import com.jitrace.app.supply.recall.Recalling;
+import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -278,7 +278,7 @@ class PartnershipsIT {
 
         BRAND.approved("recalls", bags.items(1, 1).and("reason", "Seam").and("remedy", "Return it"));
         assertThat(other.admin.list("partners/authorisations")).isEmpty();
-        assertThat(other.organisation.as(Role.BRAND_ADMIN, APPLICATION.the(Recalling.class)::published))
+        assertThat(other.organisation.as(Role.BRAND_ADMIN, APPLICATION.the(RecallService.class)::published))
                 .isEmpty();
         other.admin.post("recalls/lifts", bags.items(1, 1)).expect(404);
         assertThat(new TestEpcis(other.admin).events("").toString()).doesNotContain(bags.codes());
@@ -348,9 +348,9 @@ class PartnershipsIT {
         assertThat(BRAND.organisation.as(
                         Role.BRAND_ADMIN,
                         () -> APPLICATION
-                                .the(AnsweringRecalls.class)
+                                .the(RecallAnswerService.class)
                                 .progress(APPLICATION
-                                        .the(Recalling.class)
+                                        .the(RecallService.class)
                                         .published()
                                         .getFirst()
                                         .id())))

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.epcis;
 
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.Invitations;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
@@ -68,8 +68,8 @@ final class Rivals {
         String login = "office@rival-" + number;
         JsonObject admitted = patron.record("tiers", form.and("name", name).and("login", login));
         TestApplication application = TestApplication.running();
-        application.the(Invitations.class).accept(admitted.getString("token"), "tea from the seventh hill");
-        SignedIn person = application.the(Accounts.class).byLogin(login).orElseThrow();
+        application.the(InvitationService.class).accept(admitted.getString("token"), "tea from the seventh hill");
+        SignedIn person = application.the(AccountService.class).byLogin(login).orElseThrow();
         return new Company(name, person, admitted.getString("party"), ApiClient.of(person));
     }
 

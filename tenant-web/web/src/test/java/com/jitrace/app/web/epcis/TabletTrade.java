@@ -4,8 +4,8 @@ import static com.jitrace.app.web.epcis.TestEpcis.APPLICATION;
 import static com.jitrace.app.web.epcis.TestEpcis.epc;
 import static com.jitrace.app.web.epcis.TestEpcis.newSscc;
 
-import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
-import com.jitrace.app.governance.tier.Preset;
+import com.jitrace.app.exchange.epcis.capture.OpenEventService;
+import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -41,7 +41,8 @@ abstract class TabletTrade {
 
     static {
         Stream.of(BRAND.organisation, WORKS.organisation, DEALER.organisation).forEach(TestOrganisation::shared);
-        WORKS.authorise(TestPartner.scope(Preset.CONTRACT_MANUFACTURER.acts().toArray(String[]::new)));
+        WORKS.authorise(TestPartner.scope(
+                AuthorisationPreset.CONTRACT_MANUFACTURER.acts().toArray(String[]::new)));
         DEALER.authorise(TestPartner.scope("receive", "ship", "pack", "unpack", "sell", "return"));
         BRAND.admin
                 .csv(
@@ -62,7 +63,7 @@ abstract class TabletTrade {
     }
 
     static long tasks(TestOrganisation organisation, Role role) {
-        return organisation.as(role, APPLICATION.the(HandlingOpenEvents.class)::countTasks);
+        return organisation.as(role, APPLICATION.the(OpenEventService.class)::countTasks);
     }
 
     static JsonObject handle(TestEpcis person, JsonObject job, String action) {

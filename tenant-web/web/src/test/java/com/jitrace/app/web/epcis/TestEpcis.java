@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.Namespaces;
+import com.jitrace.app.exchange.epcis.format.ExtensionNamespaces;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
@@ -76,7 +76,7 @@ record TestEpcis(ApiClient client) {
                 .add(
                         "@context",
                         JsonFactory.array()
-                                .add(Namespaces.CONTEXT)
+                                .add(ExtensionNamespaces.CONTEXT)
                                 .add(JsonFactory.object().add("ex", "https://example.org/ns/")))
                 .add("type", "EPCISDocument")
                 .add("schemaVersion", "2.0")

@@ -3,9 +3,9 @@ package com.jitrace.app.web.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.extension.PackRunner;
-import com.jitrace.app.governance.customer.EndingLicences;
+import com.jitrace.app.governance.customer.ExpiringLicenceFinder;
 import com.jitrace.app.organisation.background.WorkRunner;
-import com.jitrace.app.organisation.mail.SendingMail;
+import com.jitrace.app.organisation.mail.MailWorker;
 import com.jitrace.app.organisation.tenancy.DatabaseServers;
 import com.jitrace.app.restore.BackupState;
 import com.jitrace.app.sync.outbox.OutboxSender;
@@ -51,16 +51,17 @@ class AlertRulesTest {
                         new DatabaseGauges(APPLICATION.the(DatabaseServers.class)),
                         new WorkGauges(APPLICATION.the(WorkRunner.class)),
                         new PackGauges(APPLICATION.the(PackRunner.class)),
-                        new LicenceGauges(APPLICATION.the(EndingLicences.class), Runnable::run, APPLICATION.clock()),
+                        new LicenceGauges(
+                                APPLICATION.the(ExpiringLicenceFinder.class), Runnable::run, APPLICATION.clock()),
                         new PlatformGauges(
                                 APPLICATION.the(ChainGateway.class),
                                 APPLICATION.the(Projector.class),
                                 APPLICATION.the(WorkRunner.class),
                                 APPLICATION.the(OutboxSender.class)),
                         new OperatingGauges(
-                                new HealthAnswers(MonitoringTest.beans(List.of())),
+                                new HealthResponses(MonitoringServerTest.beans(List.of())),
                                 new BackupState(home),
-                                APPLICATION.the(SendingMail.class),
+                                APPLICATION.the(MailWorker.class),
                                 APPLICATION.clock()))
                 .forEach(some -> some.register(registry));
         MetricSnapshots metrics = registry.scrape();
@@ -92,20 +93,20 @@ class AlertRulesTest {
 
     @Test
     void aNodeThatStartsIsToldFromOneThatFails() {
-        assertThat(stateWith(HealthAnswers.START)).isEqualTo(HealthAnswers.State.STARTING);
-        assertThat(stateWith("database")).isEqualTo(HealthAnswers.State.NOT_READY);
+        assertThat(stateWith(HealthResponses.START)).isEqualTo(HealthResponses.State.STARTING);
+        assertThat(stateWith("database")).isEqualTo(HealthResponses.State.NOT_READY);
     }
 
-    private static HealthAnswers.State stateWith(String cause) {
+    private static HealthResponses.State stateWith(String cause) {
         HealthCheck down = () ->
                 new HealthCheckResponse("jitrace", HealthCheckResponse.Status.DOWN, Optional.of(Map.of(cause, "no")));
-        return new HealthAnswers(MonitoringTest.beans(List.of(down))).state();
+        return new HealthResponses(MonitoringServerTest.beans(List.of(down))).state();
     }
 
     @Test
     void aDatabaseThatFailsOrHangsCostsOnlyItsOwnMetric() {
         CompletableFuture<Integer> answer = new CompletableFuture<>();
-        BoundedReading<Integer> reading = new BoundedReading<>(answer::join);
+        BoundedMetricReader<Integer> reading = new BoundedMetricReader<>(answer::join);
         assertThat(reading.get()).isEmpty();
         answer.completeExceptionally(new IllegalStateException("the database is away"));
         assertThat(reading.get()).isEmpty();

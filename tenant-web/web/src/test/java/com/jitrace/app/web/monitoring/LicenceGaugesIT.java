@@ -2,7 +2,7 @@ package com.jitrace.app.web.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.governance.customer.EndingLicences;
+import com.jitrace.app.governance.customer.ExpiringLicenceFinder;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -23,7 +23,8 @@ class LicenceGaugesIT {
 
     @Test
     void aBrandCountsAsEndingAndThenAsEnded() {
-        new LicenceGauges(application.the(EndingLicences.class), Runnable::run, application.clock()).register(registry);
+        new LicenceGauges(application.the(ExpiringLicenceFinder.class), Runnable::run, application.clock())
+                .register(registry);
         double ending = gauge("jitrace_licences_ending");
         double ended = gauge("jitrace_licences_ended");
         TestOrganisation.brand(application, "Brief", 1, Duration.ofMinutes(2));

@@ -3,8 +3,8 @@ package com.jitrace.app.web.publicpage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.catalogue.BrandLook;
+import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.BrandText;
-import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
@@ -46,9 +46,10 @@ class BrandTextsIT {
         BRAND.admin.record("releases", goods.all());
         try (TestApplication.Request request = TestApplication.running().request()) {
             request.signIn(BRAND.organisation.person(Role.BRAND_ADMIN));
-            PresentingBrand presenting = TestApplication.running().the(PresentingBrand.class);
-            presenting.keep(BrandLook.PLAIN.with("#00aa00", "#00bb00", "LINKS,SHOPS"));
-            presenting.keep(Map.of("en", new BrandText("hello" + MARKUP, "care" + MARKUP, "")));
+            BrandPresentationService brandPresentationService =
+                    TestApplication.running().the(BrandPresentationService.class);
+            brandPresentationService.keep(BrandLook.PLAIN.with("#00aa00", "#00bb00", "LINKS,SHOPS"));
+            brandPresentationService.keep(Map.of("en", new BrandText("hello" + MARKUP, "care" + MARKUP, "")));
         }
 
         assertThat(read(item, "en"))

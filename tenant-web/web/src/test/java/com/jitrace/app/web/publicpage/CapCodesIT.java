@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.code.HiddenCodeSearchService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.Job;
-import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.rest.Scanner;
 import com.jitrace.app.web.testing.Batch;
@@ -138,7 +138,7 @@ class CapCodesIT {
                 .id();
         APPLICATION.settle();
         return brand.organisation
-                .as(Role.BRAND_USER, () -> APPLICATION.the(Jobs.class).find(id))
+                .as(Role.BRAND_USER, () -> APPLICATION.the(JobService.class).find(id))
                 .orElseThrow();
     }
 
@@ -153,7 +153,7 @@ class CapCodesIT {
                 .object()
                 .getString("approval"));
         return firstEntry(Files.readAllBytes(BRAND.organisation
-                .as(Role.BRAND_ADMIN, () -> APPLICATION.the(Jobs.class).secret("labels.print", job))
+                .as(Role.BRAND_ADMIN, () -> APPLICATION.the(JobService.class).secret("labels.print", job))
                 .orElseThrow()
                 .file()));
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.checker.CheckerFiles;
-import com.jitrace.app.consumer.verification.Proving;
+import com.jitrace.app.consumer.verification.VerdictProofBuilder;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.chain.cli.Checker;
@@ -40,8 +40,9 @@ final class FactCheckers {
     static List<String> check(String... arguments) throws IOException, InterruptedException {
         Path folder = Files.createDirectories(Path.of("target/kept-answers"));
         List<String> words = new ArrayList<>(List.of(arguments));
-        words.addAll(
-                List.of("--chain", TestApplication.running().the(Proving.class).chainId()));
+        words.addAll(List.of(
+                "--chain",
+                TestApplication.running().the(VerdictProofBuilder.class).chainId()));
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         int exit = Checker.run(words, new PrintStream(printed, true, StandardCharsets.UTF_8));
         List<String> said = new ArrayList<>(List.of(exit + " " + printed.toString(StandardCharsets.UTF_8)));

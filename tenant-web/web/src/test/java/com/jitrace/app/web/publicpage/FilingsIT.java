@@ -4,11 +4,11 @@ import static com.jitrace.app.governance.filing.FilingService.PLATFORM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.governance.filing.Filing;
+import com.jitrace.app.governance.filing.DomainFiling;
 import com.jitrace.app.governance.filing.FilingService;
 import com.jitrace.app.governance.filing.VerificationFile;
 import com.jitrace.app.governance.legal.MapSettingService;
-import com.jitrace.app.organisation.account.NotAllowed;
+import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.testing.TestApplication;
@@ -34,7 +34,7 @@ class FilingsIT {
     private static final String DOMAIN = "check.filed.example";
     private static final String PLATFORM_HOST = "id.test.example";
     private static final VerificationFile WECHAT = new VerificationFile("MP_verify_Ab12Cd34.txt", "Ab12Cd34\r\n");
-    private static final Filing OF_BRAND = new Filing("<b>酒厂</b>", "", "川ICP备22222222号", "", "");
+    private static final DomainFiling OF_BRAND = new DomainFiling("<b>酒厂</b>", "", "川ICP备22222222号", "", "");
 
     private final FilingService filings = APPLICATION.the(FilingService.class);
     private final MapSettingService maps = APPLICATION.the(MapSettingService.class);
@@ -72,7 +72,7 @@ class FilingsIT {
     void removeAll() {
         BRAND.admin.send("DELETE", "domains/" + DOMAIN);
         OTHER.admin.send("DELETE", "domains/" + DOMAIN);
-        asOperator(() -> filings.save(PLATFORM, Filing.NONE));
+        asOperator(() -> filings.save(PLATFORM, DomainFiling.NONE));
         asOperator(() -> filings.removeFile(PLATFORM, WECHAT.name()));
         showMaps(OPERATORS, Role.OPERATOR, true);
     }
@@ -80,8 +80,8 @@ class FilingsIT {
     @Test
     void eachDomainShowsItsOwnNumbersAndAllShowTheOperatorsBlockchainFiling() {
         assertThat(HostReply.get(ITEM).text()).doesNotContain("filing-");
-        Filing operators =
-                new Filing("运营公司", "91350200MA2YJ1XR9G", "京ICP备11111111号-1", "京公网安备11010502030123号", "京网信备33333333号");
+        DomainFiling operators = new DomainFiling(
+                "运营公司", "91350200MA2YJ1XR9G", "京ICP备11111111号-1", "京公网安备11010502030123号", "京网信备33333333号");
         assertThat(asOperator(() -> filings.save(PLATFORM, operators))).isEmpty();
         assertThat(asBrand(() -> filings.save(DOMAIN, OF_BRAND))).isEmpty();
 
@@ -97,7 +97,7 @@ class FilingsIT {
 
     @Test
     void aNumberWithATypingErrorOrWithoutDigitsIsNotStored() {
-        assertThat(asBrand(() -> filings.save(DOMAIN, new Filing("酒厂", "91350200MA2YJ1XR9H", "申请中", "", ""))))
+        assertThat(asBrand(() -> filings.save(DOMAIN, new DomainFiling("酒厂", "91350200MA2YJ1XR9H", "申请中", "", ""))))
                 .containsExactly("registration.check-bad", "filing.number-bad");
         assertThat(filings.footer(DOMAIN)).isEmpty();
     }
@@ -148,7 +148,7 @@ class FilingsIT {
                         as(OTHER.organisation, Role.BRAND_ADMIN, () -> filings.save(DOMAIN, OF_BRAND))))
                 .containsOnly(List.of("filing.not-own"));
         assertThatThrownBy(() -> as(BRAND.organisation, Role.BRAND_USER, () -> filings.save(DOMAIN, OF_BRAND)))
-                .isInstanceOf(NotAllowed.class);
+                .isInstanceOf(AccessDeniedException.class);
     }
 
     @Test
@@ -159,14 +159,14 @@ class FilingsIT {
         validate(OTHER);
 
         assertThat(OTHER.organisation.as(Role.BRAND_ADMIN, () -> filings.entries(DOMAIN)))
-                .contains(new FilingService.DomainEntries(Filing.NONE, List.of()));
+                .contains(new FilingService.DomainEntries(DomainFiling.NONE, List.of()));
     }
 
     @Test
     void withoutMapsAnItemsPlacesStayInWords() {
         assertThat(HostReply.get(ITEM + "?map=1&region=CN-GD").text()).contains("land.svg");
         assertThatThrownBy(() -> showMaps(BRAND.organisation, Role.BRAND_ADMIN, false))
-                .isInstanceOf(NotAllowed.class);
+                .isInstanceOf(AccessDeniedException.class);
 
         showMaps(OPERATORS, Role.OPERATOR, false);
 

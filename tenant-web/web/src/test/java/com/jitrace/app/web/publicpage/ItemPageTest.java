@@ -8,14 +8,14 @@ import com.jitrace.app.consumer.verification.ItemLabel;
 import com.jitrace.app.consumer.verification.PackContent;
 import com.jitrace.app.consumer.verification.PackReasons;
 import com.jitrace.app.consumer.verification.PlaceComparison;
-import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.consumer.verification.Verdict.Reason;
 import com.jitrace.app.consumer.verification.VerdictJson;
-import com.jitrace.app.goods.catalogue.Media;
+import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.catalogue.ProductMediaLink;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -32,47 +32,47 @@ class ItemPageTest {
     @Test
     void everyStateSaysWhatItMustInBothLanguages() {
         assertSays(
-                State.OPEN,
+                VerdictState.OPEN,
                 "Helan Estate issued this code and released the item for sale. No sale or recall is on record. Compare the item with the photo and signs below.",
                 "此码由Helan Estate签发，商品已正常出厂。没有售出或召回记录。请对照下方照片和特征查看实物。");
         assertSays(
-                State.SOLD,
+                VerdictState.SOLD,
                 "Recorded as sold on October 5, 2026 in Paris, Île-de-France, France. That is right if you bought it then, or got it as a present. "
                         + "If it is on offer as new, ask the seller why.",
                 "记录显示已售出：2026年10月5日，法国法兰西岛巴黎。如果是您当时购买或获赠的，这是正常的。如果它仍被当作新品出售，请向卖家询问原因。");
         assertSays(
-                State.RECALLED,
+                VerdictState.RECALLED,
                 "Recalled: stop using this product. Lot L-19: The cork leaks. Bring the bottle back.",
                 "产品召回：请停止使用。批号L-19：The cork leaks。Bring the bottle back。");
         assertSays(
-                State.REPEATED,
+                VerdictState.REPEATED,
                 "Many people have checked this code: 7 times in 3 regions since October 2026. That is unusual for one item. "
                         + "The code may have been copied. Compare the item with the photo and signs below.",
                 "此码已被多人核验：自2026年10月起在3个地区共7次。一件商品很少被核验这么多次，此码可能已被复制。请对照下方照片和特征查看实物。");
         assertSays(
-                State.RETIRED,
+                VerdictState.RETIRED,
                 "Helan Estate no longer uses this service. The code’s batch is on record; we can no longer check this"
                         + " code. That says nothing against the item.",
                 "Helan Estate已不再使用本服务。此码的码批次有记录，但已无法核验。这不代表商品有问题。");
-        assertSays(State.STOLEN, "Reported lost or stolen. Do not buy.", "此商品已挂失。请勿购买。");
+        assertSays(VerdictState.STOLEN, "Reported lost or stolen. Do not buy.", "此商品已挂失。请勿购买。");
         assertSays(
-                State.NOT_RELEASED,
+                VerdictState.NOT_RELEASED,
                 "Not released for sale. The code exists, but the brand has not released the item.",
                 "尚未激活，不应销售。此码存在，但品牌尚未激活该商品。");
         assertSays(
-                State.UNKNOWN,
+                VerdictState.UNKNOWN,
                 "No record of this code. Check the characters. If they match the label, no brand registered it here.",
                 "没有此码的记录。请核对字符；若与标签一致，则没有品牌在此登记过。");
         assertSays(
-                State.MISTYPED,
+                VerdictState.MISTYPED,
                 "This code looks mistyped. Compare it with the label, character by character.",
                 "防伪码可能输入有误。请逐个字符与标签核对。");
         assertSays(
-                State.UNAVAILABLE,
+                VerdictState.UNAVAILABLE,
                 "We cannot check right now. This is not a verdict on the item. Try again in a minute, before you buy.",
                 "暂时无法核验。目前无法判断此商品的情况。请在一分钟后重试，再决定是否购买。");
         assertSays(
-                State.MATCH,
+                VerdictState.MATCH,
                 "This code is registered by Helan Estate. 2 of 2 checks fit. Compare the item with the photo and "
                         + "signs below. A code can be copied, so a code alone does not prove the item.",
                 "此码由Helan Estate签发。2项核对均相符。请对照下方照片和特征查看实物。二维码可以被复制，仅凭码不能证明实物。");
@@ -81,7 +81,7 @@ class ItemPageTest {
     @Test
     void aPartSaysWhatItBelongsTo() {
         List<Reason> part = List.of(new Reason(Question.STATUS, Answer.DIFFERS, "status.consumed", "Gift set"));
-        ItemPage page = page(verdict(State.MISMATCH, "Helan Estate", IN_PARIS, part), Language.ENGLISH);
+        ItemPage page = page(verdict(VerdictState.MISMATCH, "Helan Estate", IN_PARIS, part), Language.ENGLISH);
         assertThat(page.headline() + " " + page.advice())
                 .isEqualTo(
                         "Registered by Helan Estate, as part of Gift set. That is right if it came with that product. "
@@ -120,7 +120,7 @@ class ItemPageTest {
             List<Reason> reasons = List.of(
                     new Reason(Question.ISSUED, Answer.FITS, "", ""), new Reason(question, Answer.DIFFERS, detail, ""));
             for (Language language : Language.CONSOLE) {
-                ItemPage page = page(verdict(State.OPEN, "Helan Estate", IN_PARIS, reasons), language);
+                ItemPage page = page(verdict(VerdictState.OPEN, "Helan Estate", IN_PARIS, reasons), language);
                 assertThat(page.reasonsSection().asks().stream()
                                 .flatMap(ask -> ask.lines().stream())
                                 .toList())
@@ -137,9 +137,10 @@ class ItemPageTest {
 
     @Test
     void onlyAMatchAndOnesOwnItemAreGreen() {
-        for (State state : State.values()) {
+        for (VerdictState state : VerdictState.values()) {
             ItemPage page = page(verdict(state, "Helan Estate", IN_PARIS, FITTING), Language.ENGLISH);
-            assertThat(page.colour().equals("green")).isEqualTo(state == State.MATCH || state == State.YOURS);
+            assertThat(page.colour().equals("green"))
+                    .isEqualTo(state == VerdictState.MATCH || state == VerdictState.YOURS);
             assertThat(page.label() + page.headline() + page.advice()).doesNotContain("verdict.");
         }
     }
@@ -147,7 +148,7 @@ class ItemPageTest {
     @Test
     void aSaleWithoutACityNamesTheRegionOnly() {
         Verdict.Sale sale = new Verdict.Sale("2026-10-05", "", "CN-SH");
-        assertThat(page(verdict(State.SOLD, "Helan Estate", sale, FITTING), Language.ENGLISH)
+        assertThat(page(verdict(VerdictState.SOLD, "Helan Estate", sale, FITTING), Language.ENGLISH)
                         .headline())
                 .isEqualTo("Recorded as sold on October 5, 2026 in Shanghai, China.");
     }
@@ -155,7 +156,7 @@ class ItemPageTest {
     @Test
     void aCityThatIsItsRegionIsSaidOnce() {
         Verdict.Sale sale = new Verdict.Sale("2026-10-05", "Hamburg", "DE-HH");
-        assertThat(page(verdict(State.SOLD, "Helan Estate", sale, FITTING), Language.ENGLISH)
+        assertThat(page(verdict(VerdictState.SOLD, "Helan Estate", sale, FITTING), Language.ENGLISH)
                         .headline())
                 .isEqualTo("Recorded as sold on October 5, 2026 in Hamburg, Germany.");
     }
@@ -184,12 +185,12 @@ class ItemPageTest {
     }
 
     private static Verdict sold(String day) {
-        return verdict(State.SOLD, "Helan Estate", new Verdict.Sale(day, "Hamburg", "DE-HH"), FITTING);
+        return verdict(VerdictState.SOLD, "Helan Estate", new Verdict.Sale(day, "Hamburg", "DE-HH"), FITTING);
     }
 
     @Test
     void aNameWithMarkupOrBracesIsJustAName() {
-        assertThat(page(verdict(State.OPEN, "<b>{0}'s</b>", IN_PARIS, FITTING), Language.ENGLISH)
+        assertThat(page(verdict(VerdictState.OPEN, "<b>{0}'s</b>", IN_PARIS, FITTING), Language.ENGLISH)
                         .headline())
                 .isEqualTo("<b>{0}'s</b> issued this code and released the item for sale.");
     }
@@ -200,7 +201,7 @@ class ItemPageTest {
             for (Language language : Language.CONSOLE) {
                 Verdict.Recall recall = new Verdict.Recall(scope, "7QK2M", "It leaks", "");
                 ItemPage page = page(
-                        with(Optional.of(recall), new Verdict.Record(5, TIME, TIME, List.of()), State.RECALLED),
+                        with(Optional.of(recall), new Verdict.Record(5, TIME, TIME, List.of()), VerdictState.RECALLED),
                         language);
                 assertThat(page.advice()).doesNotContain("recall.").doesNotContain("{");
             }
@@ -210,26 +211,26 @@ class ItemPageTest {
     @Test
     void whatIsOnItsWayIsSaidAndTheAgeOfTheRecordWhenItMatters() {
         ItemPage fresh = page(
-                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 119_999, List.of("sell")), State.OPEN),
+                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 119_999, List.of("sell")), VerdictState.OPEN),
                 Language.ENGLISH);
         assertThat(fresh.notes()).containsExactly("Recorded, waiting for confirmation: Sold.");
         ItemPage old = page(
-                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 120_000, List.of()), State.OPEN),
+                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 120_000, List.of()), VerdictState.OPEN),
                 Language.CHINESE);
         assertThat(old.notes()).containsExactly("记录于2分钟前得到确认，此后的内容未包含在本次结果中。");
         ItemPage still = page(
-                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 7_500, List.of(), true), State.OPEN),
+                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 7_500, List.of(), true), VerdictState.OPEN),
                 Language.ENGLISH);
         assertThat(still.notes())
                 .containsExactly(
                         "New records cannot be confirmed now.",
                         "The record was confirmed 7 seconds ago. Newer entries are not in this answer.");
         ItemPage stillOld = page(
-                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 120_000, List.of(), true), State.OPEN),
+                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 120_000, List.of(), true), VerdictState.OPEN),
                 Language.CHINESE);
         assertThat(stillOld.notes()).containsExactly("新记录暂时无法确认。", "记录于2分钟前得到确认，此后的内容未包含在本次结果中。");
         ItemPage stale = page(
-                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 600_000, List.of()), State.OPEN),
+                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 600_000, List.of()), VerdictState.OPEN),
                 Language.ENGLISH);
         assertThat(stale.headline() + " " + stale.advice())
                 .isEqualTo("Registered by Helan Estate. One check is still open. The record is 10 minutes old, so its "
@@ -238,19 +239,19 @@ class ItemPageTest {
 
     @Test
     void theReferenceNamesOneAnswer() {
-        Verdict one = with(Optional.empty(), new Verdict.Record(5, TIME, TIME, List.of()), State.OPEN);
-        Verdict other = with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 1, List.of()), State.OPEN);
+        Verdict one = with(Optional.empty(), new Verdict.Record(5, TIME, TIME, List.of()), VerdictState.OPEN);
+        Verdict other = with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 1, List.of()), VerdictState.OPEN);
         assertThat(one.reference()).matches("[0-9A-F]{5}-[0-9A-F]{5}").isNotEqualTo(other.reference());
     }
 
     @Test
     void theComparisonGoesThroughPicturesAndSignsAndEndsWithTheirWord() {
-        Verdict verdict = verdict(State.OPEN, "Helan Estate", IN_PARIS, FITTING);
-        Comparing first = comparing(verdict, "1");
+        Verdict verdict = verdict(VerdictState.OPEN, "Helan Estate", IN_PARIS, FITTING);
+        ComparisonGuide first = comparing(verdict, "1");
         assertThat(first.total()).isEqualTo(3);
         assertThat(first.picture()).hasSize(1);
         assertThat(first.same()).isEqualTo("/c/ABC?compare=2&lang=en#compare");
-        Comparing last = comparing(verdict, "3");
+        ComparisonGuide last = comparing(verdict, "3");
         assertThat(last.picture()).isEmpty();
         assertThat(last.words()).isEqualTo("A wax seal");
         assertThat(last.same()).contains("compare=same");
@@ -260,19 +261,19 @@ class ItemPageTest {
             assertThat(comparing(verdict, wrong).step()).as(wrong).isZero();
             assertThat(comparing(verdict, wrong).outcome()).as(wrong).isEmpty();
         }
-        assertThat(comparing(verdict(State.RECALLED, "Helan Estate", IN_PARIS, FITTING), "1")
+        assertThat(comparing(verdict(VerdictState.RECALLED, "Helan Estate", IN_PARIS, FITTING), "1")
                         .step())
                 .as("a recalled item is not compared but put away")
                 .isZero();
     }
 
-    private static Comparing comparing(Verdict verdict, String step) {
+    private static ComparisonGuide comparing(Verdict verdict, String step) {
         return new ItemPage(
                         verdict, asked(Language.ENGLISH, Map.of("compare", step)), PackContent.NONE, BrandContent.NONE)
                 .comparing();
     }
 
-    private static void assertSays(State state, String english, String chinese) {
+    private static void assertSays(VerdictState state, String english, String chinese) {
         Verdict verdict = verdict(state, "Helan Estate", IN_PARIS, FITTING);
         ItemPage inEnglish = page(verdict, Language.ENGLISH);
         ItemPage inChinese = page(verdict, Language.CHINESE);
@@ -282,7 +283,7 @@ class ItemPageTest {
 
     @Test
     void aPictureIsShownSmallAndLeadsToTheWholeOneWhoseHashTheSheetNames() {
-        ItemPage page = page(verdict(State.OPEN, "Helan Estate", IN_PARIS, FITTING), Language.ENGLISH);
+        ItemPage page = page(verdict(VerdictState.OPEN, "Helan Estate", IN_PARIS, FITTING), Language.ENGLISH);
         String hash = "0".repeat(64);
         assertThat(page.pictures())
                 .extracting(ItemPage.Shown::address, ItemPage.Shown::small)
@@ -294,21 +295,21 @@ class ItemPageTest {
 
     @Test
     void filesInThePagesLanguageComeFirstWithWhatTheyAre() {
-        List<Media> media = List.of(
-                new Media("ab".repeat(32), "application/pdf", 119_700, "Serving and keeping", "en"),
-                new Media("cd".repeat(32), "video/mp4", 4_200_000, "如何开瓶", "zh-CN"));
+        List<ProductMediaLink> media = List.of(
+                new ProductMediaLink("ab".repeat(32), "application/pdf", 119_700, "Serving and keeping", "en"),
+                new ProductMediaLink("cd".repeat(32), "video/mp4", 4_200_000, "如何开瓶", "zh-CN"));
         ProductData sheet = new ProductData(
                 "Estate Red", "", Map.of(), List.of(), List.of(), List.of(), List.of(), media, Map.of());
-        assertThat(Enclosed.of(sheet, "7QK2M", Texts.in(Language.ENGLISH)))
-                .extracting(Enclosed::title, Enclosed::what, Enclosed::address)
+        assertThat(PageMediaFile.of(sheet, "7QK2M", Texts.in(Language.ENGLISH)))
+                .extracting(PageMediaFile::title, PageMediaFile::what, PageMediaFile::address)
                 .containsExactly(
                         tuple(
                                 "Serving and keeping",
                                 "document, PDF, 120 kB",
                                 "/media/7QK2M/" + "ab".repeat(32) + ".pdf"),
                         tuple("如何开瓶", "video, MP4, 4.2 MB", "/media/7QK2M/" + "cd".repeat(32) + ".mp4"));
-        assertThat(Enclosed.of(sheet, "7QK2M", Texts.in(Language.CHINESE)))
-                .extracting(Enclosed::title, Enclosed::what)
+        assertThat(PageMediaFile.of(sheet, "7QK2M", Texts.in(Language.CHINESE)))
+                .extracting(PageMediaFile::title, PageMediaFile::what)
                 .containsExactly(tuple("如何开瓶", "视频, MP4, 4.2 MB"), tuple("Serving and keeping", "文件, PDF, 120 kB"));
     }
 
@@ -375,7 +376,7 @@ class ItemPageTest {
 
     private static void says(String detail, String english, String chinese) {
         Verdict verdict = verdict(
-                State.OPEN,
+                VerdictState.OPEN,
                 "Helan Estate",
                 IN_PARIS,
                 List.of(new Reason(Question.STATUS, Answer.NOT_CHECKED, detail, "")));
@@ -403,7 +404,7 @@ class ItemPageTest {
 
     private static final long TIME = 1_790_000_000_000L;
 
-    private static Verdict verdict(State state, String brand, Verdict.Sale sale, List<Reason> reasons) {
+    private static Verdict verdict(VerdictState state, String brand, Verdict.Sale sale, List<Reason> reasons) {
         return new Verdict(
                 state,
                 "ABC",
@@ -429,7 +430,7 @@ class ItemPageTest {
                 PackReasons.NONE);
     }
 
-    private static Verdict with(Optional<Verdict.Recall> recall, Verdict.Record record, State state) {
+    private static Verdict with(Optional<Verdict.Recall> recall, Verdict.Record record, VerdictState state) {
         Verdict verdict = verdict(state, "Helan Estate", IN_PARIS, FITTING);
         return new Verdict(
                 state,
@@ -451,7 +452,7 @@ class ItemPageTest {
     }
 
     private static Verdict withInside(List<ShownPart> inside) {
-        Verdict verdict = verdict(State.OPEN, "Helan Estate", IN_PARIS, FITTING);
+        Verdict verdict = verdict(VerdictState.OPEN, "Helan Estate", IN_PARIS, FITTING);
         return new Verdict(
                 verdict.state(),
                 verdict.code(),
@@ -477,6 +478,9 @@ class ItemPageTest {
 
     private static PageRequest asked(Language language, Map<String, String> parameters) {
         return PageRequest.of(
-                new Address(Optional.empty(), "ABC"), "http://127.0.0.1:8080", Texts.in(language), parameters::get);
+                new ItemPageAddress(Optional.empty(), "ABC"),
+                "http://127.0.0.1:8080",
+                Texts.in(language),
+                parameters::get);
     }
 }

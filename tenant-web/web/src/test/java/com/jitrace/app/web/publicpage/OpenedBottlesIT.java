@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.hiddencode.SealService;
 import com.jitrace.app.insight.monthly.MonthlyReport;
-import com.jitrace.app.insight.monthly.ReadingMonthlyReports;
+import com.jitrace.app.insight.monthly.MonthlyReportService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -201,10 +201,11 @@ class OpenedBottlesIT {
         dealer.distributor.record("sales", bottles.items(1, 2).in("CN-GD"));
 
         // other tests move the clock, so the brand may have a finished month
-        ReadingMonthlyReports reports = APPLICATION.the(ReadingMonthlyReports.class);
+        MonthlyReportService monthlyReportService = APPLICATION.the(MonthlyReportService.class);
         MonthlyReport report = BRAND.organisation.as(
                 Role.BRAND_ADMIN,
-                () -> reports.read(reports.choices().getFirst().toString(), Texts.in(Language.CHINESE)));
+                () -> monthlyReportService.read(
+                        monthlyReportService.choices().getFirst().toString(), Texts.in(Language.CHINESE)));
         assertThat(report.channels().cities())
                 .filteredOn(line -> line.name().equals("河南省郑州市"))
                 .singleElement()

@@ -151,6 +151,9 @@ class ReaderPlaceFormTest {
 
     private static PageRequest asked(Language language, Map<String, String> parameters) {
         return PageRequest.of(
-                new Address(Optional.empty(), "ABC"), "http://127.0.0.1:8080", Texts.in(language), parameters::get);
+                new ItemPageAddress(Optional.empty(), "ABC"),
+                "http://127.0.0.1:8080",
+                Texts.in(language),
+                parameters::get);
     }
 }

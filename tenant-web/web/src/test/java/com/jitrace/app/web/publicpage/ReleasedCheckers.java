@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.verification.Proving;
+import com.jitrace.app.consumer.verification.VerdictProofBuilder;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -38,8 +38,9 @@ final class ReleasedCheckers {
         Reply answer = ApiClient.VISITOR
                 .get("items/" + batch.gtin() + "/" + batch.code(index))
                 .expect(200);
-        Proving proving = TestApplication.running().the(Proving.class);
-        Signers signers = new Signers(Genesis.parse(proving.genesis()), Succession.parse(proving.succession()));
+        VerdictProofBuilder verdictProofBuilder = TestApplication.running().the(VerdictProofBuilder.class);
+        Signers signers = new Signers(
+                Genesis.parse(verdictProofBuilder.genesis()), Succession.parse(verdictProofBuilder.succession()));
         AnswerCheck.check(signers, LooseJsonReader.read(answer.bytes()), new Label("", batch.code(index)));
 
         assertThat(Hash.over(Files.readAllBytes(VERIFIER)).hex())
@@ -65,7 +66,8 @@ final class ReleasedCheckers {
                             .add("now", TestApplication.running().clock().millis())
                             .build()
                             .toString());
-            Process node = new ProcessBuilder("node", verifier.toString(), kept.toString(), proving.chainId())
+            Process node = new ProcessBuilder(
+                            "node", verifier.toString(), kept.toString(), verdictProofBuilder.chainId())
                     .redirectErrorStream(true)
                     .start();
             String said = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -15,12 +15,12 @@ public final class ShownItems {
         TestApplication application = TestApplication.running();
         String code = batch.code(index);
         PageRequest asked = PageRequest.of(
-                Address.ofPath("/c/" + code).orElseThrow(),
+                ItemPageAddress.ofPath("/c/" + code).orElseThrow(),
                 "https://check.example",
                 Texts.in(Language.ENGLISH),
                 parameter -> null);
         return application
-                .the(PageMaker.class)
-                .page(application.the(Verifying.class).verify(code), asked, List.of());
+                .the(ItemPageBuilder.class)
+                .page(application.the(VerdictService.class).verify(code), asked, List.of());
     }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.ItemLabel;
 import com.jitrace.app.consumer.verification.PackReasons;
-import com.jitrace.app.consumer.verification.Samples;
-import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.SampleVerdicts;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.util.List;
@@ -44,24 +44,27 @@ class VerdictCardTest {
         "RECALLED, status.recalled,       red,   red,   none,   Recalled"
     })
     void theGravestReasonDecidesColourSymbolAndButton(
-            State state, String reasons, String colour, String symbol, String button, String label) {
-        Wording wording = new Wording(verdict(state, reasons), Texts.in(Language.ENGLISH));
+            VerdictState state, String reasons, String colour, String symbol, String button, String label) {
+        VerdictWording wording = new VerdictWording(verdict(state, reasons), Texts.in(Language.ENGLISH));
         VerdictCard card = new VerdictCard(
                 wording,
-                PageRequest.of(new Address(Optional.empty(), "ABC"), "", Texts.in(Language.ENGLISH), name -> null));
+                PageRequest.of(
+                        new ItemPageAddress(Optional.empty(), "ABC"), "", Texts.in(Language.ENGLISH), name -> null));
 
         assertThat(List.of(wording.colour(), card.symbol(), wording.label())).containsExactly(colour, symbol, label);
         assertThat(List.of(card.isWarning(), card.isOtherRegion()))
                 .containsExactly(button.equals("report"), button.equals("shop"));
         for (Language language : Language.CONSOLE) {
-            Wording words = new Wording(wording.verdict(), Texts.in(language));
+            VerdictWording words = new VerdictWording(wording.verdict(), Texts.in(language));
             assertThat(words.label() + words.headline() + words.advice()).doesNotContain("verdict.", "{");
         }
     }
 
-    private static Verdict verdict(State state, String reasons) {
-        Verdict sample = Samples.of(
-                state, new Samples.Subject("Helan Estate", "", Optional.empty(), Optional.empty(), List.of()), NOW);
+    private static Verdict verdict(VerdictState state, String reasons) {
+        Verdict sample = SampleVerdicts.of(
+                state,
+                new SampleVerdicts.Subject("Helan Estate", "", Optional.empty(), Optional.empty(), List.of()),
+                NOW);
         return new Verdict(
                 state,
                 sample.code(),

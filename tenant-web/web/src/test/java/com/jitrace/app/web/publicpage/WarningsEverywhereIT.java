@@ -2,15 +2,15 @@ package com.jitrace.app.web.publicpage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.availability.AnsweringScans;
 import com.jitrace.app.consumer.availability.RestoreGap;
 import com.jitrace.app.consumer.availability.RestoreGapRepository;
+import com.jitrace.app.consumer.availability.ScanVerdictService;
 import com.jitrace.app.consumer.hiddencode.SealService;
 import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.goods.mark.GoodsMark;
-import com.jitrace.app.leaving.ExportingEverything;
+import com.jitrace.app.leaving.DataExportService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -70,7 +70,7 @@ class WarningsEverywhereIT {
             Sql.of("DELETE FROM restore_gap").execute(session);
             return true;
         });
-        APPLICATION.the(AnsweringScans.class).readRestores();
+        APPLICATION.the(ScanVerdictService.class).readRestores();
     }
 
     @Test
@@ -124,7 +124,7 @@ class WarningsEverywhereIT {
                     .store(new RestoreGap(backup, APPLICATION.clock().millis(), true, Set.of()));
             return true;
         });
-        APPLICATION.the(AnsweringScans.class).readRestores();
+        APPLICATION.the(ScanVerdictService.class).readRestores();
 
         assertThat(wine.verdict(0).getString("assessment")).isEqualTo("DOUBT");
         assertThat(FactCheckers.run(wine.verdict(0)))
@@ -331,12 +331,12 @@ class WarningsEverywhereIT {
     }
 
     private static ZipFile export(TestBrand brand) throws IOException {
-        ExportingEverything exporting = APPLICATION.the(ExportingEverything.class);
+        DataExportService dataExportService = APPLICATION.the(DataExportService.class);
         APPLICATION.settleAndPublish();
-        brand.organisation.as(Role.BRAND_ADMIN, exporting::askWithSite);
+        brand.organisation.as(Role.BRAND_ADMIN, dataExportService::askWithSite);
         brand.approve(brand.secondAdmin.list("approvals").getFirst().getString("id"));
         return new ZipFile(brand.organisation
-                .as(Role.BRAND_ADMIN, exporting::fetch)
+                .as(Role.BRAND_ADMIN, dataExportService::fetch)
                 .orElseThrow()
                 .file()
                 .toFile());

@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.verification.Proving;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.consumer.verification.VerdictProofBuilder;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.WorkKind;
@@ -51,7 +51,7 @@ class AdoptedSerialsIT {
     }
 
     private static long codesLeft() {
-        return BRAND.organisation.as(Role.BRAND_ADMIN, APPLICATION.the(OrderingCodes.class)::left);
+        return BRAND.organisation.as(Role.BRAND_ADMIN, APPLICATION.the(CodeOrderService.class)::left);
     }
 
     private JsonObject uploaded(String... lines) {
@@ -167,7 +167,7 @@ class AdoptedSerialsIT {
                         "--code",
                         serial,
                         "--chain",
-                        APPLICATION.the(Proving.class).chainId()),
+                        APPLICATION.the(VerdictProofBuilder.class).chainId()),
                 new PrintStream(said, true, StandardCharsets.UTF_8));
         return exit + " " + said.toString(StandardCharsets.UTF_8);
     }
@@ -254,7 +254,7 @@ class AdoptedSerialsIT {
         TestPartner maker = BRAND.newPartner("Bearings");
         maker.authorise(TestPartner.scope("commission", "ship"));
         String product = APPLICATION
-                .the(Catalogue.class)
+                .the(ProductCatalogue.class)
                 .withGtin(BRAND.organisation.id(), gtin)
                 .orElseThrow()
                 .id();

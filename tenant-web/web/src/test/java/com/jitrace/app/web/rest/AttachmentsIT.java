@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationActivity;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.supply.dossier.MakingDossiers;
-import com.jitrace.app.supply.receiving.ReadingGateAnswers;
+import com.jitrace.app.supply.dossier.DossierService;
+import com.jitrace.app.supply.receiving.GateFeedbackService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestRules;
@@ -108,8 +108,8 @@ class AttachmentsIT {
 
         assertThat(BRAND.organisation.as(
                         Role.BRAND_ADMIN,
-                        () -> APPLICATION.the(MakingDossiers.class).read(castings.code(1))))
-                .isEqualTo(new MakingDossiers.NotMade("dossier.not-yet"));
+                        () -> APPLICATION.the(DossierService.class).read(castings.code(1))))
+                .isEqualTo(new DossierService.NotMade("dossier.not-yet"));
         anchor();
         JsonObject listed = BRAND.admin.list("attachments").getFirst();
         assertThat(listed.getString("authorName")).isEqualTo(FOUNDRY.organisation.name());
@@ -150,7 +150,7 @@ class AttachmentsIT {
 
         assertThat(FOUNDRY.organisation.as(
                         Role.SUPPLIER,
-                        () -> APPLICATION.the(ReadingGateAnswers.class).newest()))
+                        () -> APPLICATION.the(GateFeedbackService.class).newest()))
                 .filteredOn(answer -> answer.ref().equals(castings.ref()))
                 .map(answer -> answer.parts() + " " + answer.decision() + " " + answer.ruleText())
                 .containsExactlyInAnyOrder("2 QUARANTINE No certificate.", "1 QUARANTINE ");

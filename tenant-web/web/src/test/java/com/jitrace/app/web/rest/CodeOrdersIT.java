@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.DatabaseWork;
 import com.jitrace.app.testing.TestApplication;
@@ -133,6 +133,6 @@ class CodeOrdersIT {
     }
 
     private static long left(TestBrand brand) {
-        return brand.organisation.as(Role.BRAND_ADMIN, APPLICATION.the(OrderingCodes.class)::left);
+        return brand.organisation.as(Role.BRAND_ADMIN, APPLICATION.the(CodeOrderService.class)::left);
     }
 }

@@ -7,8 +7,8 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.organisation.importing.ImportOutcome;
-import com.jitrace.app.organisation.importing.ImportingFiles;
+import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.web.testing.ApiClient;
@@ -65,10 +65,11 @@ class GuessableSerialsIT {
         String sale = SHOP.csv("imports?act=sell", "code,region", scan(HELD) + ",DE-HH")
                 .object()
                 .getString("id");
-        ImportOutcome preview = DEALER.organisation.as(
-                Role.DISTRIBUTOR, () -> APPLICATION.the(ImportingFiles.class).look(sale, new FileCheck.Window(0, 1)));
+        ImportResult preview = DEALER.organisation.as(
+                Role.DISTRIBUTOR,
+                () -> APPLICATION.the(FileImportService.class).look(sale, new FileCheck.Window(0, 1)));
 
-        assertThat(((ImportOutcome.Preview) preview).check().shown())
+        assertThat(((ImportResult.Preview) preview).check().shown())
                 .extracting(row -> row.change().subject().english())
                 .containsExactly(HELD);
         assertNamesOnly(HELD, SHOP.csv("dry-runs/packing-files", "code,case", HELD + "," + SSCC));

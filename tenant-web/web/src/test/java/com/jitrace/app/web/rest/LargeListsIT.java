@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.code.OrderingCodes;
-import com.jitrace.app.goods.custody.GoodsAtHand;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.goods.custody.HeldGoodsService;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsRow;
@@ -151,9 +151,9 @@ class LargeListsIT {
     @Test
     void noListOfTheInterfaceIsCutInSilence() {
         assertThat(ORDERS)
-                .isGreaterThan(Catalogue.ROWS_MAX)
-                .isGreaterThan(OrderingCodes.ROWS_MAX)
-                .isGreaterThan(GoodsAtHand.ROWS_MAX);
+                .isGreaterThan(ProductCatalogue.ROWS_MAX)
+                .isGreaterThan(CodeOrderService.ROWS_MAX)
+                .isGreaterThan(HeldGoodsService.ROWS_MAX);
         assertThat(follow("products", Reply::rows)).hasSize(ORDERS + 1).doesNotHaveDuplicates();
         assertThat(follow("batches", Reply::rows)).hasSize(ORDERS + 1).doesNotHaveDuplicates();
         assertThat(follow("stock", page -> page.rows("stock")))

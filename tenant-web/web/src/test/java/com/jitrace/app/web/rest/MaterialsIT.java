@@ -3,10 +3,10 @@ package com.jitrace.app.web.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.trace.Node;
-import com.jitrace.app.supply.trace.ReadingWarnings;
 import com.jitrace.app.supply.trace.Trace;
-import com.jitrace.app.supply.trace.TracingParts;
+import com.jitrace.app.supply.trace.TraceNode;
+import com.jitrace.app.supply.trace.TraceService;
+import com.jitrace.app.supply.trace.TraceWarningService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -131,13 +131,13 @@ class MaterialsIT {
         TestApplication application = TestApplication.running();
         return BRAND.organisation.as(Role.BRAND_ADMIN, () -> {
             Trace trace =
-                    application.the(TracingParts.class).readBack(bikes.ref()).orElseThrow();
-            Map<Integer, ReadingWarnings.Warning> warnings =
-                    application.the(ReadingWarnings.class).of(trace);
+                    application.the(TraceService.class).readBack(bikes.ref()).orElseThrow();
+            Map<Integer, TraceWarningService.Warning> warnings =
+                    application.the(TraceWarningService.class).of(trace);
             return trace.nodes().stream()
                     .filter(node -> warnings.containsKey(node.id())
                             && warnings.get(node.id()).used() > 0)
-                    .map(node -> ((Node.Items) node.content()).items().name())
+                    .map(node -> ((TraceNode.Items) node.content()).items().name())
                     .toList();
         });
     }

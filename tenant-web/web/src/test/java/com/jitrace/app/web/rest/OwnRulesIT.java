@@ -2,16 +2,16 @@ package com.jitrace.app.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.insight.industry.ReviewingSteps;
+import com.jitrace.app.insight.industry.StepReviewTask;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.sync.document.OpeningRepository;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestRules;
@@ -99,7 +99,7 @@ class OwnRulesIT {
                                 .bytes())
                         .hex());
 
-        APPLICATION.the(ReviewingSteps.class).run(BRAND.organisation.id());
+        APPLICATION.the(StepReviewTask.class).run(BRAND.organisation.id());
         assertThat(ADMIN.get("packs/findings").text())
                 .as("the sale that was in flight")
                 .contains(pumps.ref() + "/3")
@@ -119,7 +119,7 @@ class OwnRulesIT {
         assertThat(DEALER.distributor.post("sales", sale(pumps, 0)).faults()).containsExactly("x.untested");
         DEALER.distributor.record("sales", sale(pumps, 1));
         DEALER.distributor.record("shipments", pumps.items(0, 0).and("to", BRAND.party));
-        APPLICATION.the(ReviewingSteps.class).run(BRAND.organisation.id());
+        APPLICATION.the(StepReviewTask.class).run(BRAND.organisation.id());
         assertThat(ADMIN.list("packs/findings").toString()).contains("own-rules.not-passed", pumps.ref() + "/0");
     }
 
@@ -379,7 +379,7 @@ class OwnRulesIT {
                 .mapToLong(sale -> APPLICATION
                         .count(() -> APPLICATION.as(
                                 seller,
-                                () -> APPLICATION.the(RecordingMovements.class).record(sale)))
+                                () -> APPLICATION.the(MovementService.class).record(sale)))
                         .statements())
                 .min()
                 .orElseThrow();
@@ -398,7 +398,7 @@ class OwnRulesIT {
                 .the(Databases.class)
                 .readOnly(
                         BRAND.organisation.id(),
-                        () -> APPLICATION.the(OpeningRepository.class).findAll(List.of(commitment)))
+                        () -> APPLICATION.the(CommitmentOpeningRepository.class).findAll(List.of(commitment)))
                 .getFirst()
                 .content();
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.JobRequest;
-import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.testing.TestApplication;
@@ -306,7 +306,7 @@ class PackingLineIT {
                                     "4," + wine.code(0) + "," + label() + ",,A,1")
                             .execute(APPLICATION.the(Session.class));
                     return APPLICATION
-                            .the(Jobs.class)
+                            .the(JobService.class)
                             .start(new JobRequest("packing", "1", CanonicalJson.EMPTY.with("file", "old"), 1));
                 }));
         APPLICATION.settleAndPublish();

@@ -9,7 +9,7 @@ import com.jitrace.app.extension.editing.RuleSetService;
 import com.jitrace.app.extension.editing.RuleWording;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestRules;
 import com.jitrace.app.text.Language;
@@ -42,7 +42,7 @@ class RuleTemplatesIT {
                             admin,
                             () -> APPLICATION.the(RuleSetDraftService.class).copyTemplate(pack)))
                     .as(pack)
-                    .isInstanceOf(ListOutcome.Stored.class);
+                    .isInstanceOf(SaveResult.Stored.class);
         }
         TestRules.publish(
                 admin,

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.OrganisationActivity;
-import com.jitrace.app.supply.receiving.ClearingGates;
+import com.jitrace.app.supply.receiving.GateClearingService;
 import com.jitrace.app.supply.receiving.WaitingScanService;
 import com.jitrace.app.supply.trace.HeldPartService;
 import com.jitrace.app.testing.TestApplication;
@@ -197,8 +197,9 @@ class SupplierSheetsIT {
         TestGate elsewhere = TestGate.open(BRAND, BRAND.product("Other"));
         String item = elsewhere.scan("E-1").getString("item");
         assertThat(BRAND.organisation.as(
-                        Role.CLERK, () -> APPLICATION.the(ClearingGates.class).sendBack(item, "Unpainted")))
-                .isInstanceOf(ClearingGates.Cleared.class);
+                        Role.CLERK,
+                        () -> APPLICATION.the(GateClearingService.class).sendBack(item, "Unpainted")))
+                .isInstanceOf(GateClearingService.Cleared.class);
         APPLICATION.settleAndPublish();
         assertThat(stop("E-1").getString("addressee")).isEqualTo(foundry.party());
 

@@ -3,9 +3,9 @@ package com.jitrace.app.web.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.jitrace.app.limit.Busy;
-import com.jitrace.app.limit.Slots;
-import com.jitrace.app.sync.chainstatus.ChainUnavailable;
+import com.jitrace.app.limit.NoFreeSlotException;
+import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.sync.chainstatus.ChainUnavailableException;
 import com.jitrace.chain.gateway.Standstill;
 import jakarta.servlet.ServletException;
 import java.sql.SQLException;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ExceptionResponsesTest {
     @Test
     void aStandstillIs503WithItsReasonAndWhenToTryAgainHoweverDeepItLies() {
-        ChainUnavailable still = new ChainUnavailable(new Standstill.TooFewHeard(2, 4, 3));
+        ChainUnavailableException still = new ChainUnavailableException(new Standstill.TooFewHeard(2, 4, 3));
         Refusal refusal = ExceptionResponses.explain(new ServletException(new IllegalStateException(still)), true);
         assertThat(refusal.problem().status()).isEqualTo(503);
         assertThat(refusal.problem().code()).isEqualTo("STANDSTILL");
@@ -29,8 +29,9 @@ class ExceptionResponsesTest {
 
     @Test
     void aBusyServerIs503AndSaysWhenToTryAgain() {
-        Slots slots = new Slots("tests", 1, 0);
-        Busy busy = slots.work(() -> catchThrowableOfType(Busy.class, () -> slots.work(() -> "never")));
+        WorkSlots slots = new WorkSlots("tests", 1, 0);
+        NoFreeSlotException busy =
+                slots.work(() -> catchThrowableOfType(NoFreeSlotException.class, () -> slots.work(() -> "never")));
         Refusal refusal = ExceptionResponses.explain(new ServletException(busy), false);
         assertThat(refusal.problem().status()).isEqualTo(503);
         assertThat(refusal.problem().code()).isEqualTo("BUSY");

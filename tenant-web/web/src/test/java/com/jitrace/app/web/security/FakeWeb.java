@@ -3,7 +3,7 @@ package com.jitrace.app.web.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.session.KeptSessions;
+import com.jitrace.app.organisation.session.UserSessionStore;
 import com.jitrace.app.web.security.operation.RestOperations;
 import com.jitrace.app.web.testing.WebBeans;
 import jakarta.servlet.DispatcherType;
@@ -76,8 +76,8 @@ final class FakeWeb {
     static String behindTheFilter(
             WebSettings settings, HttpServletRequest request, Function<HttpServletRequest, String> reading)
             throws IOException, ServletException {
-        KeptSessions none = fake(KeptSessions.class, (proxy, called, arguments) -> Optional.empty());
-        Sessions sessions = new Sessions(false, new Random(1), account -> Optional.empty(), none);
+        UserSessionStore none = fake(UserSessionStore.class, (proxy, called, arguments) -> Optional.empty());
+        SessionGuard sessions = new SessionGuard(false, new Random(1), account -> Optional.empty(), none);
         List<String> seen = new ArrayList<>();
         new SecurityFilter(settings, sessions, new CurrentUser() {}, new Random(1), OPERATIONS)
                 .doFilter(

@@ -43,6 +43,6 @@ class GuardedAnswerTest {
     }
 
     private GuardedAnswer guarded(String path) {
-        return new GuardedAnswer(sent.response(), path, new AnswerHeaders(false).forPath(path, "first"));
+        return new GuardedAnswer(sent.response(), path, new SecurityHeaders(false).forPath(path, "first"));
     }
 }

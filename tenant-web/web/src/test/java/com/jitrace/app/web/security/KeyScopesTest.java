@@ -2,7 +2,7 @@ package com.jitrace.app.web.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -34,13 +34,13 @@ class KeyScopesTest {
         "POST,/api/v1/approvals/x/decisions,ALL",
         "POST,/api/v1/what-comes-later,ALL",
     })
-    void aKeyNeedsTheScopeOfWhatItIsUsedFor(String method, String path, Scope scope) {
+    void aKeyNeedsTheScopeOfWhatItIsUsedFor(String method, String path, ApiKeyScope scope) {
         RequestFacts asked = asked(method, path);
         assertThat(scopes.needed(asked)).isEqualTo(scope);
         assertThat(scopes.refuse(asked, Set.of(scope))).isEmpty();
-        assertThat(scopes.refuse(asked, Set.of(Scope.ALL))).isEmpty();
-        if (scope != Scope.ALL) {
-            Scope other = scope == Scope.CAPTURE ? Scope.CATALOGUE : Scope.CAPTURE;
+        assertThat(scopes.refuse(asked, Set.of(ApiKeyScope.ALL))).isEmpty();
+        if (scope != ApiKeyScope.ALL) {
+            ApiKeyScope other = scope == ApiKeyScope.CAPTURE ? ApiKeyScope.CATALOGUE : ApiKeyScope.CAPTURE;
             assertThat(scopes.refuse(asked, Set.of(other)).map(r -> r.problem().code()))
                     .contains("SCOPE");
         }
@@ -48,7 +48,7 @@ class KeyScopesTest {
 
     @Test
     void aKeyOpensNoConsolePageAndASessionNeedsNoScope() {
-        assertThat(scopes.refuse(asked("GET", "/console/home.xhtml"), Set.of(Scope.ALL)))
+        assertThat(scopes.refuse(asked("GET", "/console/home.xhtml"), Set.of(ApiKeyScope.ALL)))
                 .isPresent();
         assertThat(scopes.refuse(asked("POST", "/api/v1/products"), null)).isEmpty();
     }

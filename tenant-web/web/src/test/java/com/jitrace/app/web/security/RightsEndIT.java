@@ -2,10 +2,10 @@ package com.jitrace.app.web.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.governance.tier.EndingPartnerships;
-import com.jitrace.app.organisation.account.PasswordLinks;
+import com.jitrace.app.governance.tier.PartnershipEndService;
+import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.passport.writing.WritingPassports;
+import com.jitrace.app.passport.writing.PassportService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestPeople;
 import com.jitrace.app.web.testing.ApiClient;
@@ -167,7 +167,7 @@ class RightsEndIT {
                 "partnership ended",
                 () -> brand.organisation.as(
                         Role.BRAND_ADMIN,
-                        () -> APPLICATION.the(EndingPartnerships.class).end(partner.party, "")));
+                        () -> APPLICATION.the(PartnershipEndService.class).end(partner.party, "")));
         endings.forEach((name, ending) -> {
             partner.authorise(TestPartner.scope("receive", "sell"));
             Batch goods = brand.released(brand.product(name), 2);
@@ -187,7 +187,7 @@ class RightsEndIT {
         brand.admin.post("packs/battery", Body.of("enabled", true)).expect(200);
         String gtin = brand.issued(brand.product("Battery"), 1).gtin();
         brand.organisation.as(
-                Role.BRAND_USER, () -> APPLICATION.the(WritingPassports.class).writeExample("battery", gtin));
+                Role.BRAND_USER, () -> APPLICATION.the(PassportService.class).writeExample("battery", gtin));
         APPLICATION.settleAndPublish();
         return gtin;
     }
@@ -212,7 +212,7 @@ class RightsEndIT {
                 .send("POST", "password-links/accounts/" + ways.person.accountId())
                 .expect(201)
                 .object();
-        APPLICATION.the(PasswordLinks.class).choose(WaysToAct.token(link), TestPeople.PASSWORD);
+        APPLICATION.the(PasswordLinkService.class).choose(WaysToAct.token(link), TestPeople.PASSWORD);
     }
 
     private static void leave(WaysToAct ways) {

@@ -183,7 +183,7 @@ class RulesTest {
     @Test
     void everyPathGetsTheHeadersAndOnlyTlsGetsHsts() {
         for (String path : new String[] {"/", "/console/home.xhtml", "/api/v1/sales", "/static/public.css", "/m/"}) {
-            Map<String, String> headers = new AnswerHeaders(false).forPath(path, "n0nce");
+            Map<String, String> headers = new SecurityHeaders(false).forPath(path, "n0nce");
             assertThat(headers)
                     .containsKeys(
                             "Content-Security-Policy",
@@ -197,16 +197,16 @@ class RulesTest {
             assertThat(headers.get("Content-Security-Policy")).contains("frame-ancestors 'none'");
             assertThat(headers.get("Content-Security-Policy")).matches(".*; script-src [^;]+");
         }
-        assertThat(new AnswerHeaders(true).forPath("/", "n")).containsKey("Strict-Transport-Security");
+        assertThat(new SecurityHeaders(true).forPath("/", "n")).containsKey("Strict-Transport-Security");
     }
 
     @Test
     void onlyTheConsoleAllowsInlineStylesAndNoPageAllowsInlineScript() {
-        assertThat(AnswerHeaders.policy("/01/09506000134352/21/A", "abc"))
+        assertThat(SecurityHeaders.policy("/01/09506000134352/21/A", "abc"))
                 .doesNotContain("unsafe")
                 .contains("style-src 'self' 'nonce-abc'");
-        assertThat(AnswerHeaders.policy("/console/home.xhtml", "abc")).endsWith("script-src 'self' 'nonce-abc'");
-        assertThat(AnswerHeaders.policy("/static/code-reader.js", "abc"))
+        assertThat(SecurityHeaders.policy("/console/home.xhtml", "abc")).endsWith("script-src 'self' 'nonce-abc'");
+        assertThat(SecurityHeaders.policy("/static/code-reader.js", "abc"))
                 .endsWith("connect-src 'self'; script-src 'self' 'wasm-unsafe-eval'");
     }
 

@@ -2,24 +2,24 @@ package com.jitrace.app.web.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.exchange.webhook.MessageQueue;
 import com.jitrace.app.exchange.webhook.NewMessage;
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.Invitations;
-import com.jitrace.app.organisation.account.PasswordLinks;
+import com.jitrace.app.exchange.webhook.WebhookMessageQueue;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.InvitationService;
+import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.credential.Secrets;
-import com.jitrace.app.organisation.session.KeptSessions;
+import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.session.UserSessionStore;
 import com.jitrace.app.organisation.signon.FakeProvider;
 import com.jitrace.app.organisation.signon.IdentityProvider;
-import com.jitrace.app.organisation.signon.ProviderFault;
+import com.jitrace.app.organisation.signon.IdentityProviderException;
 import com.jitrace.app.organisation.signon.ProviderKind;
-import com.jitrace.app.organisation.signon.SettingUpSignOn;
-import com.jitrace.app.organisation.signon.SigningOn;
+import com.jitrace.app.organisation.signon.SignOnService;
+import com.jitrace.app.organisation.signon.SignOnSettingsService;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Ids;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.IdGenerator;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.testing.TestReceiver;
@@ -73,22 +73,22 @@ final class WaysToAct implements AutoCloseable {
 
     private Way session() {
         String secret = person.accountId();
-        KeptSessions kept = APPLICATION.the(KeptSessions.class);
+        UserSessionStore kept = APPLICATION.the(UserSessionStore.class);
         int version = APPLICATION
-                .the(Accounts.class)
+                .the(AccountService.class)
                 .standing(person.accountId())
                 .orElseThrow()
                 .version();
         kept.keep(
-                Secrets.sha256(secret),
-                new KeptSessions.Kept(
+                SecretTokens.sha256(secret),
+                new UserSessionStore.Kept(
                         person.accountId(), version, APPLICATION.clock().millis()));
-        Sessions sessions = APPLICATION.the(Sessions.class);
+        SessionGuard sessions = APPLICATION.the(SessionGuard.class);
         return new Way(
                 "session",
                 () -> sessions.resume(requestWith(new Cookie(sessions.cookieName(), secret)))
                         .isPresent(),
-                () -> kept.end(Secrets.sha256(secret)));
+                () -> kept.end(SecretTokens.sha256(secret)));
     }
 
     /** As it arrives at a web node that does not have the session yet. */
@@ -129,7 +129,7 @@ final class WaysToAct implements AutoCloseable {
         String token = token(made(path, Body.EMPTY));
         return new Way(
                 "password link",
-                () -> APPLICATION.the(PasswordLinks.class).login(token).isPresent(),
+                () -> APPLICATION.the(PasswordLinkService.class).login(token).isPresent(),
                 () -> brand.admin.send("POST", path));
     }
 
@@ -145,7 +145,7 @@ final class WaysToAct implements AutoCloseable {
                 .getString("token");
         return new Way(
                 "invitation",
-                () -> APPLICATION.the(Invitations.class).look(token).isPresent(),
+                () -> APPLICATION.the(InvitationService.class).look(token).isPresent(),
                 deleting("people/invitations/" + login));
     }
 
@@ -166,7 +166,7 @@ final class WaysToAct implements AutoCloseable {
                 "provider",
                 this::signsOn,
                 () -> brand.organisation.as(Role.BRAND_ADMIN, () -> {
-                    APPLICATION.the(SettingUpSignOn.class).disconnect();
+                    APPLICATION.the(SignOnSettingsService.class).disconnect();
                     return true;
                 }));
     }
@@ -181,7 +181,8 @@ final class WaysToAct implements AutoCloseable {
                 "",
                 Map.of(Role.BRAND_ADMIN, "heads"));
         assertThat(APPLICATION.as(
-                        admin, () -> APPLICATION.the(SettingUpSignOn.class).connect(provider)))
+                        admin,
+                        () -> APPLICATION.the(SignOnSettingsService.class).connect(provider)))
                 .isEmpty();
     }
 
@@ -189,10 +190,11 @@ final class WaysToAct implements AutoCloseable {
         try {
             return APPLICATION
                     .the(FakeProvider.class)
-                    .signIn(APPLICATION.the(SigningOn.class), person.organisation(), "heads")
+                    .signIn(APPLICATION.the(SignOnService.class), person.organisation(), "heads")
                     .has(Role.BRAND_ADMIN);
-        } catch (ProviderFault refused) {
-            assertThat(refused.reason()).isIn(ProviderFault.Reason.UNCONFIRMED, ProviderFault.Reason.NONE);
+        } catch (IdentityProviderException refused) {
+            assertThat(refused.reason())
+                    .isIn(IdentityProviderException.Reason.UNCONFIRMED, IdentityProviderException.Reason.NONE);
             return false;
         }
     }
@@ -219,13 +221,13 @@ final class WaysToAct implements AutoCloseable {
         return new Way(
                 name,
                 () -> {
-                    String body = APPLICATION.the(Ids.class).next();
+                    String body = APPLICATION.the(IdGenerator.class).next();
                     APPLICATION
                             .the(Databases.class)
                             .inTransaction(
                                     person.organisation(),
                                     () -> APPLICATION
-                                            .the(MessageQueue.class)
+                                            .the(WebhookMessageQueue.class)
                                             .add(id, new NewMessage("probe", body, body, Map.of())));
                     APPLICATION.sendWebhooks();
                     return receiver.take().stream().anyMatch(call -> call.body().equals(body));
@@ -289,7 +291,7 @@ final class WaysToAct implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!APPLICATION.the(Organisations.class).hasEnded(person.organisation())) {
+        if (!APPLICATION.the(OrganisationDirectory.class).hasEnded(person.organisation())) {
             all.forEach(way -> way.withdraw().run());
         }
         receiver.close();

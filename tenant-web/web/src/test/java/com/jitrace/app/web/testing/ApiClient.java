@@ -2,8 +2,8 @@ package com.jitrace.app.web.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.ApiKeys;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.ApiKeyIssuer;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.testing.TestApplication;
 import jakarta.json.JsonObject;
@@ -37,10 +37,10 @@ public final class ApiClient {
 
     /** Has a new API key of this person. */
     public static ApiClient of(SignedIn person) {
-        Accounts accounts = TestApplication.running().the(Accounts.class);
+        AccountService accountService = TestApplication.running().the(AccountService.class);
         String key = TestApplication.running()
-                .the(ApiKeys.class)
-                .issue(accounts.login(person.accountId()), "test", Duration.ofDays(365));
+                .the(ApiKeyIssuer.class)
+                .issue(accountService.login(person.accountId()), "test", Duration.ofDays(365));
         return VISITOR.with("Authorization", "Bearer " + key);
     }
 

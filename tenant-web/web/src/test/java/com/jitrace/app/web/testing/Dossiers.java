@@ -2,7 +2,7 @@ package com.jitrace.app.web.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.verification.Proving;
+import com.jitrace.app.consumer.verification.VerdictProofBuilder;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.cli.Checker;
 import java.io.ByteArrayOutputStream;
@@ -27,7 +27,8 @@ public final class Dossiers {
         try {
             Files.write(file, reader.get("trace/pack?of=" + code).expect(200).bytes());
             ByteArrayOutputStream said = new ByteArrayOutputStream();
-            String chain = TestApplication.running().the(Proving.class).chainId();
+            String chain =
+                    TestApplication.running().the(VerdictProofBuilder.class).chainId();
             int exit = Checker.run(
                     List.of(file.toString(), "--chain", chain), new PrintStream(said, true, StandardCharsets.UTF_8));
             assertThat(exit).as(said.toString(StandardCharsets.UTF_8)).isZero();

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.testing;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.ownership.OwnableItems;
+import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.ownership.OwnerRequest;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.chain.entry.Claim;
@@ -29,7 +29,7 @@ public record OwnerKey(String code, SecretKey secret) {
     }
 
     public OwnableItem item() {
-        return TestApplication.running().the(OwnableItems.class).find(code).orElseThrow();
+        return TestApplication.running().the(OwnableItemFinder.class).find(code).orElseThrow();
     }
 
     public String key() {

@@ -2,7 +2,7 @@ package com.jitrace.app.web.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.organisation.account.Role;
@@ -123,7 +123,7 @@ public final class TestBrand {
     /** The GTIN of a new product. */
     public String gtin(String name) {
         return APPLICATION
-                .the(Catalogue.class)
+                .the(ProductCatalogue.class)
                 .find(organisation.id(), product(name))
                 .orElseThrow()
                 .gtin();

@@ -4,8 +4,8 @@ import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.monitoring.PublicDeadlineFilter;
 import com.jitrace.app.web.publicpage.BrandDomainFilter;
 import com.jitrace.app.web.publicpage.VerificationFileFilter;
-import com.jitrace.app.web.rest.Api;
-import com.jitrace.app.web.security.Idempotency;
+import com.jitrace.app.web.rest.RestApplication;
+import com.jitrace.app.web.security.IdempotencyFilter;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.SupportFilter;
 import com.jitrace.app.web.security.signin.ProjectionFilter;
@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * pages. The first test that needs it starts it, and it stops with the process.
  */
 final class TestSite {
-    static final String API = Api.class.getAnnotation(ApplicationPath.class).value();
+    static final String API =
+            RestApplication.class.getAnnotation(ApplicationPath.class).value();
     private static final String HOST = "127.0.0.1";
     private static @Nullable String url;
 
@@ -86,7 +87,7 @@ final class TestSite {
         web.addFilter(application.the(SecurityFilter.class), "/*", requests);
         web.addFilter(application.the(ProjectionFilter.class), "/api/*", requests);
         web.addFilter(application.the(ProjectionFilter.class), "/epcis/*", requests);
-        web.addFilter(application.the(Idempotency.class), "/api/*", requests);
+        web.addFilter(application.the(IdempotencyFilter.class), "/api/*", requests);
         ResourceConfig resources = new ResourceConfig(Set.copyOf(WebBeans.resourcesAndProviders()))
                 .property(ServerProperties.WADL_FEATURE_DISABLE, true);
         ServletHolder jersey = new ServletHolder(new ServletContainer(resources));

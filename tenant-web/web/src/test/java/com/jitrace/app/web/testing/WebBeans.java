@@ -6,23 +6,23 @@ import com.jitrace.app.web.epcis.EpcisServlet;
 import com.jitrace.app.web.epcis.QueryRoutes;
 import com.jitrace.app.web.monitoring.PublicDeadlineFilter;
 import com.jitrace.app.web.publicpage.BrandDomainFilter;
+import com.jitrace.app.web.publicpage.DigitalLinkResponses;
 import com.jitrace.app.web.publicpage.ElectronicLabelServlet;
 import com.jitrace.app.web.publicpage.HiddenCodeServlet;
 import com.jitrace.app.web.publicpage.ItemServlet;
-import com.jitrace.app.web.publicpage.LinkAnswers;
 import com.jitrace.app.web.publicpage.MediaServlet;
 import com.jitrace.app.web.publicpage.PassportLinks;
 import com.jitrace.app.web.publicpage.PassportServlet;
 import com.jitrace.app.web.publicpage.ResolverServlet;
 import com.jitrace.app.web.publicpage.SupplierSheetServlet;
-import com.jitrace.app.web.publicpage.VendorCodes;
+import com.jitrace.app.web.publicpage.VendorCodeLookup;
 import com.jitrace.app.web.publicpage.VerificationFileFilter;
 import com.jitrace.app.web.publicpage.script.LanguageFileServlet;
 import com.jitrace.app.web.publicpage.trust.LegalServlet;
-import com.jitrace.app.web.rest.Api;
 import com.jitrace.app.web.rest.DescriptionServlet;
+import com.jitrace.app.web.rest.RestApplication;
 import com.jitrace.app.web.sdk.SdkServlet;
-import com.jitrace.app.web.security.Idempotency;
+import com.jitrace.app.web.security.IdempotencyFilter;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.SupportFilter;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -75,12 +75,12 @@ public final class WebBeans implements Extension {
             CallerAuthentication.class,
             CodeGuessLimiter.class,
             HiddenCodeLimiter.class,
-            Idempotency.class,
+            IdempotencyFilter.class,
             ProjectionFilter.class,
             PublicDeadlineFilter.class,
-            LinkAnswers.class,
+            DigitalLinkResponses.class,
             PassportLinks.class,
-            VendorCodes.class,
+            VendorCodeLookup.class,
             LegalLinks.class,
             PageRules.class,
             BrandDomainFilter.class,
@@ -127,7 +127,7 @@ public final class WebBeans implements Extension {
                 .forEach(type -> discovery.addAnnotatedType(type, type.getName()));
     }
 
-    /** Found by their annotations, as a server finds them for {@link Api}. */
+    /** Found by their annotations, as a server finds them for {@link RestApplication}. */
     public static List<Class<?>> resourcesAndProviders() {
         return Stream.concat(classesOf("rest"), classesOf("security"))
                 .filter(type -> type.isAnnotationPresent(Path.class) || type.isAnnotationPresent(Provider.class))

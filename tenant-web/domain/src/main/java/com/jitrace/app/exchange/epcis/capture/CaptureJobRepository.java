@@ -18,7 +18,7 @@ class CaptureJobRepository {
             long number,
             String id,
             String accountId,
-            Capture.OnError onError,
+            EpcisCapture.OnError onError,
             boolean planned,
             int failures,
             int revision,
@@ -54,7 +54,7 @@ class CaptureJobRepository {
         return Sql.of("SELECT 0 FROM epcis_capture WHERE ? LIMIT 1", IS_OPEN);
     }
 
-    long insert(String id, String accountId, Capture.OnError onError, long now) {
+    long insert(String id, String accountId, EpcisCapture.OnError onError, long now) {
         return Sql.of(
                         "INSERT INTO epcis_capture (id, account_id, on_error, state, created_at) VALUES (?, ?, ?, 'NEW', ?)",
                         id,
@@ -68,7 +68,7 @@ class CaptureJobRepository {
         return Sql.of("SELECT COUNT(*) FROM epcis_capture WHERE ?", IS_OPEN).number(session);
     }
 
-    List<Capture> listBefore(String before, int rowsMax, int errorsMax) {
+    List<EpcisCapture> listBefore(String before, int rowsMax, int errorsMax) {
         return Sql.of(
                         "SELECT number FROM epcis_capture WHERE NOT automatic AND number < ? ORDER BY number DESC LIMIT ?",
                         before.isEmpty()

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.work.EpcisDueQueries;
-import com.jitrace.app.insight.numbers.FollowedTable;
+import com.jitrace.app.insight.numbers.ChangeStampQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -9,12 +9,12 @@ import java.util.List;
 
 /** Tells the background work when captures are due, and open pages when they have changed. */
 @ApplicationScoped
-class CaptureQueries implements EpcisDueQueries, FollowedTable {
-    private final NoteAuthors noteAuthors;
+class CaptureQueries implements EpcisDueQueries, ChangeStampQueries {
+    private final NoteSignerFinder noteSignerFinder;
 
     @Inject
-    CaptureQueries(NoteAuthors noteAuthors) {
-        this.noteAuthors = noteAuthors;
+    CaptureQueries(NoteSignerFinder noteSignerFinder) {
+        this.noteSignerFinder = noteSignerFinder;
     }
 
     @Override
@@ -22,7 +22,7 @@ class CaptureQueries implements EpcisDueQueries, FollowedTable {
         return List.of(
                 CaptureJobRepository.dueTime(),
                 OpenEventRepository.dueTime(),
-                EpcisAnchorRepository.dueTime(noteAuthors.areAllowed()));
+                EpcisAnchorRepository.dueTime(noteSignerFinder.areAllowed()));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.EventFault;
-import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.app.exchange.epcis.step.EventHold;
-import com.jitrace.app.exchange.epcis.step.StoredOnly;
+import com.jitrace.app.exchange.epcis.step.NoMovementReason;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,7 +18,7 @@ final class CaptureResult {
     private final EpcisCaptureRepository rows;
     private final OpenEventRepository open;
     private final long now;
-    private final Map<Integer, KeptEvent> events;
+    private final Map<Integer, ValidatedEvent> events;
     private final Map<Integer, EventHold> holds;
     private final Set<Integer> storedBefore;
     private final Set<Integer> moved;
@@ -63,7 +63,7 @@ final class CaptureResult {
     }
 
     /** Writes what stays open, and returns the events that are new. */
-    List<KeptEvent> write() {
+    List<ValidatedEvent> write() {
         List<OpenEventRepository.OpenEvent> earlier = open.of(events.values());
         open.delete(earlier.stream().filter(row -> row.hold().refuses()).toList());
         if (!earlier.isEmpty()) {
@@ -79,7 +79,7 @@ final class CaptureResult {
                     events,
                     now);
         }
-        List<KeptEvent> fresh = events.entrySet().stream()
+        List<ValidatedEvent> fresh = events.entrySet().stream()
                 .filter(one -> !storedBefore.contains(one.getKey()) && !isRefused(one.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
@@ -99,7 +99,7 @@ final class CaptureResult {
             if (storedBefore.contains(place)) {
                 places.put(event.key(), place);
             } else if (event.declaresError() && !isRefused(place)) {
-                withdrawn.add(KeptEvent.key(event.id(), false));
+                withdrawn.add(ValidatedEvent.key(event.id(), false));
             }
         });
         open.close(
@@ -107,7 +107,7 @@ final class CaptureResult {
                         .filter(row -> withdrawn.contains(row.key()) && !places.containsKey(row.key()))
                         .toList(),
                 false,
-                row -> List.of(StoredOnly.DECLARED_WRONG.of(0)),
+                row -> List.of(NoMovementReason.DECLARED_WRONG.of(0)),
                 now);
         List<OpenEventRepository.OpenEvent> ended = new ArrayList<>();
         for (OpenEventRepository.OpenEvent row : waiting) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.capture;
 
-import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.Dependent;
@@ -47,7 +47,7 @@ class EpcisAnchorRepository {
                 .getFirst();
     }
 
-    void insert(long first, OpenCapture capture, EventCommitments commitments, List<KeptEvent> all) {
+    void insert(long first, OpenCapture capture, EventCommitments commitments, List<ValidatedEvent> all) {
         Sql.of(
                         "INSERT INTO epcis_anchor (first_event, capture, account_id, seed, leaves) VALUES (?)",
                         List.of(

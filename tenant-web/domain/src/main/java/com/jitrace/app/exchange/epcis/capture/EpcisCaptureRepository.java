@@ -1,11 +1,11 @@
 package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.EventFault;
-import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.app.exchange.epcis.step.EventHold;
 import com.jitrace.app.exchange.epcis.step.EventStep;
+import com.jitrace.app.exchange.epcis.step.NoMovementReason;
 import com.jitrace.app.exchange.epcis.step.StepPlan;
-import com.jitrace.app.exchange.epcis.step.StoredOnly;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.store.LongRowRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -30,15 +30,15 @@ import org.hibernate.Session;
 record EpcisCaptureRepository(LongRowRepository longRowRepository, Session session, long number) {
     private static final int RANGE_PLACES_MIN = 32;
 
-    Capture read(int errorsMax) {
+    EpcisCapture read(int errorsMax) {
         return Sql.of(
                         "SELECT id, on_error, created_at, finished_at, events_stored, events_moved, events_repeated, EXISTS (SELECT 1 FROM epcis_anchor a WHERE a.capture = c.id AND a.batch_id <> '') AS committed, (SELECT COUNT(*) FROM epcis_open o WHERE o.capture = c.number AND o.cause <> 'REFUSED') AS waiting, events_noted FROM epcis_capture c WHERE number = ?",
                         number)
                 .list(
                         session,
-                        row -> new Capture(
+                        row -> new EpcisCapture(
                                 row.getString("id"),
-                                Capture.OnError.valueOf(row.getString("on_error")),
+                                EpcisCapture.OnError.valueOf(row.getString("on_error")),
                                 row.getLong("created_at"),
                                 row.getLong("finished_at"),
                                 row.getInt("events_stored"),
@@ -60,7 +60,7 @@ record EpcisCaptureRepository(LongRowRepository longRowRepository, Session sessi
                         "SELECT place, code, detail FROM epcis_fault WHERE capture = ? AND refuses = ? AND code NOT LIKE ? ORDER BY place, code LIMIT ?",
                         number,
                         refuses,
-                        StoredOnly.PREFIX + "%",
+                        NoMovementReason.PREFIX + "%",
                         rowsMax)
                 .list(session, EpcisCaptureRepository::fault);
     }
@@ -73,12 +73,12 @@ record EpcisCaptureRepository(LongRowRepository longRowRepository, Session sessi
                 .list(session, EpcisCaptureRepository::fault);
     }
 
-    private List<Capture.StoredReason> notes() {
+    private List<EpcisCapture.StoredReason> notes() {
         return Sql.of(
                         "SELECT MIN(place) AS place, code, MIN(detail) AS detail, COUNT(*) AS events FROM epcis_fault WHERE capture = ? AND code LIKE ? GROUP BY code ORDER BY 1",
                         number,
-                        StoredOnly.PREFIX + "%")
-                .list(session, row -> new Capture.StoredReason(fault(row), row.getInt("events")));
+                        NoMovementReason.PREFIX + "%")
+                .list(session, row -> new EpcisCapture.StoredReason(fault(row), row.getInt("events")));
     }
 
     /** Warnings and notes, by the place of their event. */
@@ -121,7 +121,7 @@ record EpcisCaptureRepository(LongRowRepository longRowRepository, Session sessi
                         "SELECT event_id, declares_error FROM epcis_pending WHERE capture = ? AND ?",
                         number,
                         atPlacesOf(steps))
-                .list(session, row -> KeptEvent.key(row.getString("event_id"), row.getBoolean("declares_error")));
+                .list(session, row -> ValidatedEvent.key(row.getString("event_id"), row.getBoolean("declares_error")));
     }
 
     void markStoredBefore(Collection<Integer> places) {
@@ -193,7 +193,7 @@ record EpcisCaptureRepository(LongRowRepository longRowRepository, Session sessi
                 .execute(session);
     }
 
-    void add(Map<Integer, KeptEvent> events) {
+    void add(Map<Integer, ValidatedEvent> events) {
         List<List<Object>> rows = new ArrayList<>();
         events.forEach((place, event) ->
                 rows.add(List.of(event.text(), event.id(), event.hash(), event.declaresError(), number, place)));
@@ -207,12 +207,12 @@ record EpcisCaptureRepository(LongRowRepository longRowRepository, Session sessi
     }
 
     /** By their place in the document. */
-    Map<Integer, KeptEvent> pending() {
+    Map<Integer, ValidatedEvent> pending() {
         return pending(Sql.of("TRUE"));
     }
 
-    private Map<Integer, KeptEvent> pending(Sql condition) {
-        Map<Integer, KeptEvent> all = new TreeMap<>();
+    private Map<Integer, ValidatedEvent> pending(Sql condition) {
+        Map<Integer, ValidatedEvent> all = new TreeMap<>();
         Sql.of(
                 "SELECT " + EpcisEventRepository.KEPT_COLUMNS + ", place FROM epcis_pending WHERE capture = ? AND ?",
                 number,
@@ -225,7 +225,7 @@ record EpcisCaptureRepository(LongRowRepository longRowRepository, Session sessi
     }
 
     /** The pending events that may have a position, and are neither refused nor waiting. */
-    Map<Integer, KeptEvent> withPositions() {
+    Map<Integer, ValidatedEvent> withPositions() {
         return pending(Sql.of(
                 "(INSTR(CAST(body AS BINARY), 'geo:') > 0 OR INSTR(CAST(body AS BINARY), 'latitude') > 0)"
                         + " AND place NOT IN (SELECT place FROM epcis_hold WHERE capture = ?)",
@@ -239,7 +239,7 @@ record EpcisCaptureRepository(LongRowRepository longRowRepository, Session sessi
                             "DELETE FROM epcis_fault WHERE capture = ? AND place IN (?) AND code LIKE ?",
                             number,
                             remarks.stream().map(EventFault::event).toList(),
-                            StoredOnly.PREFIX + "%")
+                            NoMovementReason.PREFIX + "%")
                     .execute(session);
             warn(remarks, now);
         }

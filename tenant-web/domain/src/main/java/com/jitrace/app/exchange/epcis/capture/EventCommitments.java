@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.EventHash;
-import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.chain.merkle.LogTree;
@@ -18,13 +18,13 @@ record EventCommitments(String seed) {
                 Hash.over((seed + " " + index).getBytes(StandardCharsets.UTF_8)).bytes(), Opening.SALT_BYTES);
     }
 
-    List<Hash> leaves(List<KeptEvent> events) {
+    List<Hash> leaves(List<ValidatedEvent> events) {
         return IntStream.range(0, events.size())
                 .mapToObj(index -> leaf(index, events.get(index)))
                 .toList();
     }
 
-    private Hash leaf(int index, KeptEvent event) {
+    private Hash leaf(int index, ValidatedEvent event) {
         CanonicalJson value =
                 CanonicalJson.EMPTY.with("body", EventHash.sha256(event.text())).with("event", event.hash());
         return LogTree.leafHash(

@@ -37,7 +37,7 @@ final class OpenCapture {
         number = row.number();
         id = row.id();
         account = row.accountId();
-        allOrNothing = row.onError() == Capture.OnError.ROLLBACK;
+        allOrNothing = row.onError() == EpcisCapture.OnError.ROLLBACK;
         planned = row.planned();
         givenUp = row.failures() >= FAILURES_MAX;
         revision = row.revision();

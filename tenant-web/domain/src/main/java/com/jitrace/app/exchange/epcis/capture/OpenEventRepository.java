@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.epcis.capture;
 
 import com.jitrace.app.exchange.epcis.format.DocumentLimits;
 import com.jitrace.app.exchange.epcis.format.EventFault;
-import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.app.exchange.epcis.step.EventHold;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.exchange.epcis.store.LongRowRepository;
@@ -93,13 +93,13 @@ class OpenEventRepository {
     }
 
     /** The rows of these events, and of those that they declare wrong. */
-    List<OpenEvent> of(Collection<KeptEvent> events) {
+    List<OpenEvent> of(Collection<ValidatedEvent> events) {
         return where(Sql.of("TRUE LIMIT 1")).isEmpty()
                 ? List.of()
                 : where(Sql.of(
                         "event_key IN (?)",
                         events.stream()
-                                .flatMap(event -> Stream.of(event.key(), KeptEvent.key(event.id(), false)))
+                                .flatMap(event -> Stream.of(event.key(), ValidatedEvent.key(event.id(), false)))
                                 .distinct()
                                 .toList()));
     }
@@ -120,11 +120,11 @@ class OpenEventRepository {
     }
 
     /** The earlier rows of a waiting event become copies without its text. */
-    void add(OpenCapture capture, List<EventHold> holds, Map<Integer, KeptEvent> events, long now) {
+    void add(OpenCapture capture, List<EventHold> holds, Map<Integer, ValidatedEvent> events, long now) {
         List<List<Object>> rows = new ArrayList<>();
         List<String> waiting = new ArrayList<>();
         for (EventHold hold : holds) {
-            KeptEvent event = Objects.requireNonNull(events.get(hold.place()));
+            ValidatedEvent event = Objects.requireNonNull(events.get(hold.place()));
             List<Object> row = new ArrayList<>(values(capture.number, hold));
             row.addAll(List.of(
                     event.text(),
@@ -137,7 +137,7 @@ class OpenEventRepository {
                     now,
                     hold.cause().isRetried(),
                     capture.seenHeight,
-                    now + RetryingEvents.PAUSE_MAX.toMillis()));
+                    now + EventRetryTask.PAUSE_MAX.toMillis()));
             rows.add(row);
             if (!hold.refuses()) {
                 waiting.add(event.key());
@@ -287,7 +287,7 @@ class OpenEventRepository {
     }
 
     /** Those with these keys that are still retried, in the order of their documents. */
-    List<KeptEvent> retriedEvents(List<String> keys) {
+    List<ValidatedEvent> retriedEvents(List<String> keys) {
         return Sql.of(
                         "SELECT " + EpcisEventRepository.KEPT_COLUMNS
                                 + " FROM epcis_open WHERE retried = TRUE AND event_key IN (?) ORDER BY capture, place",
@@ -304,11 +304,11 @@ class OpenEventRepository {
                 WHERE retried = TRUE AND event_key IN (?)""",
                         cursorRepository.height(),
                         now,
-                        RetryingEvents.UNKNOWN_GOODS_PAUSE_MAX.toMillis(),
-                        RetryingEvents.PAUSE_MAX.toMillis(),
+                        EventRetryTask.UNKNOWN_GOODS_PAUSE_MAX.toMillis(),
+                        EventRetryTask.PAUSE_MAX.toMillis(),
                         now,
-                        RetryingEvents.PAUSE_STEP.toMillis(),
-                        RetryingEvents.TRIES_WITHOUT_PAUSE,
+                        EventRetryTask.PAUSE_STEP.toMillis(),
+                        EventRetryTask.TRIES_WITHOUT_PAUSE,
                         keys)
                 .execute(session);
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.epcis.format;
 
-import com.jitrace.app.limit.XmlNames;
+import com.jitrace.app.limit.XmlNameCounter;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +18,7 @@ public final class DocumentLimits extends FilterInputStream {
     /** So many of each event are not counted, so that a document within its size is not refused for the standard's own namespaces. */
     private static final int USUAL_NAMESPACE_CHARACTERS = 256;
 
-    private final XmlNames names = new XmlNames();
+    private final XmlNameCounter names = new XmlNameCounter();
     private int schemaErrors;
     private long bytes;
     private long eventStart;
@@ -62,7 +62,8 @@ public final class DocumentLimits extends FilterInputStream {
 
     void name(String name) {
         if (!names.admit(name)) {
-            throw refusal(XmlNames.NAMES_MAX + " different names with " + XmlNames.CHARACTERS_MAX + " characters");
+            throw refusal(XmlNameCounter.NAMES_MAX + " different names with " + XmlNameCounter.CHARACTERS_MAX
+                    + " characters");
         }
     }
 
@@ -87,7 +88,8 @@ public final class DocumentLimits extends FilterInputStream {
         }
     }
 
-    private static EpcisProblem refusal(String limit) {
-        return new EpcisProblem(EpcisProblem.Kind.CAPTURE_LIMIT, "At most " + limit + " are taken. Send less at once.");
+    private static EpcisException refusal(String limit) {
+        return new EpcisException(
+                EpcisException.Kind.CAPTURE_LIMIT, "At most " + limit + " are taken. Send less at once.");
     }
 }

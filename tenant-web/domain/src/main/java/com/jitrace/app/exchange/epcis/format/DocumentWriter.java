@@ -11,23 +11,23 @@ import java.util.stream.Collectors;
  *
  * @param links whether EPC URNs become Digital Links
  */
-public record DocumentWriter(Syntax syntax, boolean links, long now) {
+public record DocumentWriter(EpcisSyntax syntax, boolean links, long now) {
     /** @param recordTime milliseconds since 1970 */
-    public record Dated(KeptEvent kept, long recordTime) {}
+    public record Dated(ValidatedEvent kept, long recordTime) {}
 
     private static final Pattern RECORD_TIME = Pattern.compile("</eventTime>(\\s*<recordTime[^<]*</recordTime>)?");
     /** Only an event of version 1.2 has these wrappers. */
     private static final Pattern WRAPPER = Pattern.compile("<(extension|baseExtension)[ >]");
 
     public String document(List<Dated> events) {
-        return syntax == Syntax.JSON
+        return syntax == EpcisSyntax.JSON
                 ? json("EPCISDocument", jsonList(events))
                 : xml("EPCISDocument", "epcis", xmlList(events));
     }
 
     /** @param subscription its id, or "" */
     public String results(String query, String subscription, List<Dated> events) {
-        if (syntax == Syntax.XML) {
+        if (syntax == EpcisSyntax.XML) {
             return xml(
                     "EPCISQueryDocument",
                     "epcis-query",
@@ -45,7 +45,7 @@ public record DocumentWriter(Syntax syntax, boolean links, long now) {
 
     private String json(String type, String body) {
         return "{\"@context\":[\"%s\"],\"type\":\"%s\",\"schemaVersion\":\"2.0\",\"creationDate\":\"%s\",\"epcisBody\":%s}"
-                .formatted(Namespaces.CONTEXT, type, Instant.ofEpochMilli(now), body);
+                .formatted(ExtensionNamespaces.CONTEXT, type, Instant.ofEpochMilli(now), body);
     }
 
     private String xml(String root, String namespace, String body) {

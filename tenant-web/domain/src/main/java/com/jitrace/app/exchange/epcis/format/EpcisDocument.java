@@ -27,14 +27,14 @@ public final class EpcisDocument {
     private record Unchecked(String text, String fault) {}
 
     private final List<Unchecked> unchecked = new ArrayList<>();
-    private final Map<Integer, KeptEvent> events = new TreeMap<>();
+    private final Map<Integer, ValidatedEvent> events = new TreeMap<>();
     private final List<EventFault> faults = new ArrayList<>();
     private final Set<EventFault> warnings = new LinkedHashSet<>();
     private int identifiers;
 
     private EpcisDocument() {}
 
-    /** Throws {@link EpcisProblem} when the document as a whole cannot be read, or passes a limit. A single event counts as a document. */
+    /** Throws {@link EpcisException} when the document as a whole cannot be read, or passes a limit. A single event counts as a document. */
     public static EpcisDocument read(InputStream bytes) {
         EpcisDocument document = new EpcisDocument();
         DocumentLimits limits = new DocumentLimits(bytes);
@@ -57,7 +57,7 @@ public final class EpcisDocument {
         return document;
     }
 
-    /** Reads any JSON object within the limits of an event, such as a query; throws {@link EpcisProblem}. */
+    /** Reads any JSON object within the limits of an event, such as a query; throws {@link EpcisException}. */
     public static JsonObject readObject(InputStream bytes) {
         DocumentLimits limits = new DocumentLimits(bytes);
         return JsonDocumentReader.read(limits, limits, JsonDocumentReader::whole);
@@ -75,27 +75,27 @@ public final class EpcisDocument {
         int position = size() + 1;
         try {
             events.put(position, checked(one));
-        } catch (EpcisProblem | DateTimeException e) {
+        } catch (EpcisException | DateTimeException e) {
             faults.add(new EventFault(position, "epcis.form", String.valueOf(e.getMessage())));
         }
         DocumentLimits.require(identifiers, DocumentLimits.IDENTIFIERS_MAX, "EPCs and classes in a document");
     }
 
-    private KeptEvent checked(Unchecked one) {
+    private ValidatedEvent checked(Unchecked one) {
         if (!one.fault().isEmpty()) {
-            throw EpcisProblem.invalid(one.fault());
+            throw EpcisException.invalid(one.fault());
         }
         EpcisEvent event = EpcisEvent.of(one.text());
         String broken = EventSchema.brokenRules(
                 one.text().startsWith("<") ? event.json().toString() : one.text());
         if (!broken.isEmpty()) {
-            throw EpcisProblem.invalid(broken);
+            throw EpcisException.invalid(broken);
         }
         if (event.declaresError()) {
             // the hash leaves the declaration out, and so would not notice an undeclared prefix in it
             JsonToXml.convert(event);
         }
-        if (Namespaces.namesRemoteContext(event)) {
+        if (ExtensionNamespaces.namesRemoteContext(event)) {
             warnings.add(
                     new EventFault(
                             0,
@@ -105,11 +105,11 @@ public final class EpcisDocument {
         identifiers += Stream.concat(EpcisEvent.EPC_FIELDS.stream(), EpcisEvent.CLASS_FIELDS.stream())
                 .mapToInt(field -> event.values(field).size())
                 .sum();
-        return KeptEvent.of(one.text(), event);
+        return ValidatedEvent.of(one.text(), event);
     }
 
     /** Those of valid form, by their place in the document, from 1. */
-    public Map<Integer, KeptEvent> events() {
+    public Map<Integer, ValidatedEvent> events() {
         return Collections.unmodifiableMap(events);
     }
     /** One for each other event. */

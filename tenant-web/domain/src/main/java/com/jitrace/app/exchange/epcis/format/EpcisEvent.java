@@ -84,10 +84,10 @@ public record EpcisEvent(JsonObject json) {
                 ? List.of()
                 : found.stream().map(EpcisEvent::textOf).toList();
     }
-    /** The first value in its {@linkplain Vocabulary#comparable comparable} spelling, or "". */
+    /** The first value in its {@linkplain CbvVocabulary#comparable comparable} spelling, or "". */
     public String word(String path) {
         List<JsonValue> found = values(path);
-        return found.isEmpty() ? "" : Vocabulary.comparable(textOf(found.getFirst()));
+        return found.isEmpty() ? "" : CbvVocabulary.comparable(textOf(found.getFirst()));
     }
 
     public List<JsonObject> objects(String path) {
@@ -100,7 +100,8 @@ public record EpcisEvent(JsonObject json) {
     /** The values of one type in the list of "source", "destination" or "bizTransaction". */
     public List<String> typed(String member, String type) {
         return objects(member + "List").stream()
-                .filter(one -> Vocabulary.comparable(one.getString("type", "")).equals(type))
+                .filter(one ->
+                        CbvVocabulary.comparable(one.getString("type", "")).equals(type))
                 .map(one -> one.getString(member))
                 .toList();
     }
@@ -112,7 +113,7 @@ public record EpcisEvent(JsonObject json) {
                 .filter(field -> namespaces()
                         .expand(field.getKey())
                         .toString()
-                        .equals("{" + Namespaces.MASTER_DATA + "}" + name))
+                        .equals("{" + ExtensionNamespaces.MASTER_DATA + "}" + name))
                 .map(field -> textOf(field.getValue()))
                 .findFirst()
                 .orElse("");
@@ -135,8 +136,8 @@ public record EpcisEvent(JsonObject json) {
         return step.startsWith(STEP_URN) && step.contains(".") ? step.substring(STEP_URN.length()) : "";
     }
 
-    public Namespaces namespaces() {
-        return Namespaces.of(this);
+    public ExtensionNamespaces namespaces() {
+        return ExtensionNamespaces.of(this);
     }
 
     public boolean declaresError() {

@@ -58,10 +58,10 @@ public final class EventHash {
     private static final Pattern NUMBER =
             Pattern.compile("[+-]?(\\d{1,100}(\\.\\d{0,100})?|\\.\\d{1,100})([eE][+-]?\\d{1,2})?");
 
-    private final Namespaces namespaces;
+    private final ExtensionNamespaces namespaces;
     private final UnaryOperator<String> links;
 
-    private EventHash(Namespaces namespaces, UnaryOperator<String> links) {
+    private EventHash(ExtensionNamespaces namespaces, UnaryOperator<String> links) {
         this.links = links;
         this.namespaces = namespaces;
     }
@@ -93,7 +93,8 @@ public final class EventHash {
 
     static String preHash(EpcisEvent event) {
         return preHash(
-                event, new EventHash(Namespaces.asDeclared(event), link -> Epc.canonical(Epc.withNumericKeys(link))));
+                event,
+                new EventHash(ExtensionNamespaces.asDeclared(event), link -> Epc.canonical(Epc.withNumericKeys(link))));
     }
 
     private static String preHash(EpcisEvent event, EventHash hash) {
@@ -132,7 +133,7 @@ public final class EventHash {
     private String standardValue(String around, String field, String text) {
         return TIMES.contains(field)
                 ? "=" + UTC.format(Instant.ofEpochMilli(EpcisEvent.millis(text)))
-                : value(Vocabulary.of(around, field)
+                : value(CbvVocabulary.of(around, field)
                         .map(words -> words.uri(text))
                         .orElse(text));
     }
@@ -143,7 +144,7 @@ public final class EventHash {
                 "=",
                 number(text)
                         .map(number -> number.stripTrailingZeros().toPlainString())
-                        .orElseGet(() -> links.apply(Vocabulary.webForm(text))));
+                        .orElseGet(() -> links.apply(CbvVocabulary.webForm(text))));
     }
 
     /** Those inside standard fields, behind the names of these fields, and then the object's own. */

@@ -24,8 +24,8 @@ final class EventSchema {
     private static final String TEXT = text();
     private static final JsonObject TREE = JsonFactory.read(TEXT);
     private static final Schema SCHEMA = schema();
-    private static final Map<Vocabulary, Set<String>> WORDS =
-            Stream.of(Vocabulary.values()).collect(Collectors.toMap(one -> one, EventSchema::words));
+    private static final Map<CbvVocabulary, Set<String>> WORDS =
+            Stream.of(CbvVocabulary.values()).collect(Collectors.toMap(one -> one, EventSchema::words));
 
     private EventSchema() {}
 
@@ -48,7 +48,7 @@ final class EventSchema {
         return schema;
     }
 
-    private static Set<String> words(Vocabulary vocabulary) {
+    private static Set<String> words(CbvVocabulary vocabulary) {
         Stream<String> pointers = switch (vocabulary) {
             case BIZ_STEP -> Stream.of("/properties/bizStep");
             case DISPOSITION -> Stream.of("/definitions/disposition");
@@ -65,7 +65,7 @@ final class EventSchema {
     }
 
     /** Only a standard word may stand bare in JSON. */
-    static String inJson(Vocabulary vocabulary, String word) {
+    static String inJson(CbvVocabulary vocabulary, String word) {
         String bare = vocabulary.bare(word);
         return WORDS.getOrDefault(vocabulary, Set.of()).contains(bare) ? bare : word;
     }

@@ -72,12 +72,12 @@ final class JsonDocumentReader {
             return work.apply(new JsonDocumentReader(parser, limits));
         } catch (JsonException | NoSuchElementException e) {
             if (e.getCause() instanceof CharacterCodingException) {
-                throw EpcisProblem.invalid("The JSON is not UTF-8. Save it in that encoding.");
+                throw EpcisException.invalid("The JSON is not UTF-8. Save it in that encoding.");
             }
             if (e.getCause() instanceof IOException broken) {
                 throw new UncheckedIOException(broken);
             }
-            throw EpcisProblem.invalid("This is neither JSON nor XML: " + e.getMessage());
+            throw EpcisException.invalid("This is neither JSON nor XML: " + e.getMessage());
         }
     }
 
@@ -88,7 +88,7 @@ final class JsonDocumentReader {
     EpcisDocument readInto(EpcisDocument document) {
         Members root = object(parser.next(), "", 1);
         if (parser.hasNext()) {
-            throw EpcisProblem.invalid("Send one document at a time.");
+            throw EpcisException.invalid("Send one document at a time.");
         }
         EpcisEvent envelope = EpcisEvent.of("{" + root.text() + "}");
         String type = envelope.word("type");
@@ -97,13 +97,13 @@ final class JsonDocumentReader {
             return document;
         }
         if (!Set.of("EPCISDocument", "EPCISQueryDocument").contains(type) || !hasEventList) {
-            throw EpcisProblem.invalid(
+            throw EpcisException.invalid(
                     "The type must be EPCISDocument or EPCISQueryDocument with an eventList in its epcisBody, or that of an event.");
         }
         if (type.equals("EPCISDocument")
                 && (!envelope.word("schemaVersion").startsWith("2")
                         || envelope.word("creationDate").isEmpty())) {
-            throw EpcisProblem.invalid("An EPCISDocument needs a creationDate and the schemaVersion 2.0.");
+            throw EpcisException.invalid("An EPCISDocument needs a creationDate and the schemaVersion 2.0.");
         }
         if (root.text().contains("\"vocabularyElementList\":[{")) {
             document.noteMasterData();
@@ -211,7 +211,7 @@ final class JsonDocumentReader {
         return JsonTrees.PROVIDER.createValue(text).toString();
     }
 
-    private EpcisProblem invalid(String what) {
-        return EpcisProblem.invalid(what + " (line " + parser.getLocation().getLineNumber() + ").");
+    private EpcisException invalid(String what) {
+        return EpcisException.invalid(what + " (line " + parser.getLocation().getLineNumber() + ").");
     }
 }

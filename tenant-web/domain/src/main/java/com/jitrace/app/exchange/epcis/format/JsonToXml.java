@@ -46,9 +46,9 @@ final class JsonToXml {
 
     private final StringBuilder xml = new StringBuilder();
     private final Map<String, String> prefixes = new LinkedHashMap<>();
-    private final Namespaces namespaces;
+    private final ExtensionNamespaces namespaces;
 
-    private JsonToXml(Namespaces namespaces) {
+    private JsonToXml(ExtensionNamespaces namespaces) {
         this.namespaces = namespaces;
     }
 
@@ -133,7 +133,7 @@ final class JsonToXml {
 
     private static String word(String around, String field, JsonValue value) {
         String text = EpcisEvent.textOf(value);
-        return Vocabulary.of(around, field).map(words -> words.uri(text)).orElse(text);
+        return CbvVocabulary.of(around, field).map(words -> words.uri(text)).orElse(text);
     }
 
     private void extension(String key, JsonValue values) {

@@ -77,9 +77,9 @@ final class XmlDocumentReader extends XMLFilterImpl {
             setParent(parser);
             parse(new InputSource(in));
         } catch (SAXParseException e) {
-            throw EpcisProblem.invalid(described(e));
+            throw EpcisException.invalid(described(e));
         } catch (SAXException | CharConversionException | UnsupportedEncodingException e) {
-            throw EpcisProblem.invalid("The XML or its encoding cannot be read: " + e.getMessage());
+            throw EpcisException.invalid("The XML or its encoding cannot be read: " + e.getMessage());
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException("the JDK's XML parser is missing", e);
         }
@@ -102,8 +102,8 @@ final class XmlDocumentReader extends XMLFilterImpl {
             throw refusal();
         }
 
-        private static EpcisProblem refusal() {
-            return EpcisProblem.invalid("Entities and other declarations are not taken. Remove the DOCTYPE.");
+        private static EpcisException refusal() {
+            return EpcisException.invalid("Entities and other declarations are not taken. Remove the DOCTYPE.");
         }
     }
 
@@ -202,7 +202,7 @@ final class XmlDocumentReader extends XMLFilterImpl {
     private void beginValidation(String uri, String name) throws SAXException {
         Matcher root = ROOT.matcher(uri + " " + name);
         if (!root.matches()) {
-            throw EpcisProblem.invalid(
+            throw EpcisException.invalid(
                     "The root must be an EPCISDocument or EPCISQueryDocument of version 2.0 or 1.2, or an event without a namespace, not {"
                             + uri + "}" + name + ".");
         }

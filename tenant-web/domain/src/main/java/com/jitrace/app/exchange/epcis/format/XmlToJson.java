@@ -74,7 +74,9 @@ final class XmlToJson {
         converter.prefixes.forEach((namespace, prefix) -> context.add(prefix, namespace));
         return JsonTrees.PROVIDER
                 .createObjectBuilder()
-                .add("@context", JsonFactory.array().add(Namespaces.CONTEXT).add(context))
+                .add(
+                        "@context",
+                        JsonFactory.array().add(ExtensionNamespaces.CONTEXT).add(context))
                 .add("type", event.getLocalName())
                 .addAll(JsonTrees.PROVIDER.createObjectBuilder(fields))
                 .build();
@@ -95,7 +97,7 @@ final class XmlToJson {
             SPARE_PARSERS.offer(parser);
             return event;
         } catch (IOException | SAXException e) {
-            throw EpcisProblem.invalid("The event is not XML 1.0: " + e.getMessage());
+            throw EpcisException.invalid("The event is not XML 1.0: " + e.getMessage());
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException("the JDK's XML parser is missing", e);
         }
@@ -177,7 +179,7 @@ final class XmlToJson {
         if (name.equals("booleanValue")) {
             return text.equals("true") || text.equals("1");
         }
-        return Vocabulary.of(around, name)
+        return CbvVocabulary.of(around, name)
                 .map(words -> EventSchema.inJson(words, text))
                 .orElse(text);
     }

@@ -2,12 +2,12 @@ package com.jitrace.app.exchange.epcis.history;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.KeptEvent;
-import com.jitrace.app.exchange.epcis.format.Namespaces;
+import com.jitrace.app.exchange.epcis.format.ExtensionNamespaces;
+import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.CodeRevealService.RevealedCodes;
 import com.jitrace.app.goods.code.IssuedBatch;
-import com.jitrace.app.goods.code.RevealingCodes.RevealedCodes;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.chain.entry.ItemName;
@@ -101,7 +101,7 @@ final class RecordedEntry {
      *
      * @param revealed the batches whose codes the reader may have
      */
-    KeptEvent event(CodeLookup codeLookup, Map<String, RevealedCodes> revealed) {
+    ValidatedEvent event(CodeLookup codeLookup, Map<String, RevealedCodes> revealed) {
         showsSerials &= serials().allMatch(range -> revealed.containsKey(range.ref()));
         Words words = Objects.requireNonNull(WORDS.get(head.act()));
         Instant at = Instant.ofEpochMilli(head.at());
@@ -109,7 +109,7 @@ final class RecordedEntry {
                 .add(
                         "@context",
                         JsonFactory.array()
-                                .add(Namespaces.CONTEXT)
+                                .add(ExtensionNamespaces.CONTEXT)
                                 .add(JsonFactory.object().add("jitrace", EpcisEvent.NAMESPACE)))
                 .add("type", words.type())
                 .add("eventTime", at.toString())
@@ -134,7 +134,7 @@ final class RecordedEntry {
             event.add("jitrace:author", EpcisEvent.PARTY_URN + head.author());
         }
         JsonObject json = event.build();
-        return KeptEvent.of(json.toString(), new EpcisEvent(json));
+        return ValidatedEvent.of(json.toString(), new EpcisEvent(json));
     }
 
     private void addGoods(

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.query;
 
+import com.jitrace.app.exchange.epcis.format.CbvVocabulary;
 import com.jitrace.app.exchange.epcis.format.Epc;
-import com.jitrace.app.exchange.epcis.format.Vocabulary;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +19,7 @@ record EpcPattern(String start, boolean open, Optional<Pattern> shape) {
     private static final Set<String> WITH_INDICATOR = Set.of("sgtin", "sscc", "grai", "itip");
 
     static EpcPattern exactly(String value) {
-        return new EpcPattern(Vocabulary.comparable(value), false, Optional.empty());
+        return new EpcPattern(CbvVocabulary.comparable(value), false, Optional.empty());
     }
 
     static EpcPattern any() {

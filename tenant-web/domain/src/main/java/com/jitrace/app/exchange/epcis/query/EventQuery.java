@@ -1,11 +1,11 @@
 package com.jitrace.app.exchange.epcis.query;
 
+import com.jitrace.app.exchange.epcis.format.CbvVocabulary;
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.EpcisProblem;
+import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.format.EventHash;
-import com.jitrace.app.exchange.epcis.format.KeptEvent;
-import com.jitrace.app.exchange.epcis.format.Vocabulary;
+import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.app.exchange.epcis.store.IndexedField;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
@@ -57,15 +57,15 @@ public final class EventQuery {
     private final Map<String, List<String>> unread;
 
     /**
-     * Throws {@link EpcisProblem}.
+     * Throws {@link EpcisException}.
      *
      * @param entriesOfItem finds the entries that name an item, for events that only count theirs
      */
     EventQuery(Map<String, List<String>> parameters, Function<String, List<String>> entriesOfItem) {
         if (parameters.size() > PARAMETERS_MAX
                 || parameters.values().stream().mapToInt(List::size).sum() > VALUES_MAX) {
-            throw new EpcisProblem(
-                    EpcisProblem.Kind.QUERY_TOO_COMPLEX,
+            throw new EpcisException(
+                    EpcisException.Kind.QUERY_TOO_COMPLEX,
                     "A query has at most " + PARAMETERS_MAX + " parameters with " + VALUES_MAX + " values.");
         }
         unread = new TreeMap<>(parameters);
@@ -104,8 +104,8 @@ public final class EventQuery {
         return all;
     }
 
-    static EpcisProblem wrong(String detail) {
-        return new EpcisProblem(EpcisProblem.Kind.QUERY_PARAMETER, detail);
+    static EpcisException wrong(String detail) {
+        return new EpcisException(EpcisException.Kind.QUERY_PARAMETER, detail);
     }
 
     private Optional<String> take(String name, String form) {
@@ -137,7 +137,8 @@ public final class EventQuery {
             throw wrong(name + " is no parameter that this server knows. Master data cannot be queried.");
         }
         if (name.equals("EQ_eventID")) {
-            values.forEach(id -> eventKeys.addAll(List.of(KeptEvent.key(id, false), KeptEvent.key(id, true))));
+            values.forEach(
+                    id -> eventKeys.addAll(List.of(ValidatedEvent.key(id, false), ValidatedEvent.key(id, true))));
             return;
         }
         if (name.equals("EQ_action") && !Set.of("ADD", "OBSERVE", "DELETE").containsAll(values)) {
@@ -182,7 +183,7 @@ public final class EventQuery {
 
     private void match(QueryField field, List<EpcPattern> patterns, List<String> countedEntries) {
         tests.add(event -> field.values().apply(event).stream()
-                        .map(Vocabulary::comparable)
+                        .map(CbvVocabulary::comparable)
                         .anyMatch(value -> patterns.stream().anyMatch(pattern -> pattern.matches(value)))
                 || countedEntries.contains(event.word("jitrace:countedEntry")));
         field.index()
@@ -213,7 +214,7 @@ public final class EventQuery {
                 }));
     }
 
-    boolean matches(KeptEvent kept) {
+    boolean matches(ValidatedEvent kept) {
         if (tests.isEmpty()) {
             return true;
         }

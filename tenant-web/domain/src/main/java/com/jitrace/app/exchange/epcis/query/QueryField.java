@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.query;
 
+import com.jitrace.app.exchange.epcis.format.CbvVocabulary;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.Vocabulary;
 import com.jitrace.app.exchange.epcis.store.IndexedField;
 import jakarta.json.JsonObject;
 import java.util.List;
@@ -81,7 +81,7 @@ record QueryField(Function<EpcisEvent, List<String>> values, Optional<IndexedFie
         Matcher extension = EXTENSION.matcher(name);
         if (typed.matches()) {
             return new QueryField(
-                    event -> event.typed(typed.group(1), Vocabulary.comparable(typed.group(2))),
+                    event -> event.typed(typed.group(1), CbvVocabulary.comparable(typed.group(2))),
                     Optional.of(IndexedField.REFERENCE));
         }
         if (measured.matches()) {

@@ -38,7 +38,7 @@ record EventMapping(int place, EpcisEvent event, MappingContext context, Optiona
                         .anyMatch(epc -> isOurProduct(epc) || goods().packed.contains(DocumentGoods.label(epc)))) {
             warn("epcis.only-noted", "This kind of event is only noted and moves nothing. Do the step in the console.");
         } else {
-            note(StoredOnly.NO_STEP);
+            note(NoMovementReason.NO_STEP);
         }
     }
 
@@ -117,9 +117,9 @@ record EventMapping(int place, EpcisEvent event, MappingContext context, Optiona
         if (goods().item(event.word("parentID")).isPresent()) {
             warn("epcis.only-noted", "It names no children that were issued here, so it moves nothing.");
         } else if (!found.hasIdleUnits) {
-            note(StoredOnly.OTHER_GOODS);
+            note(NoMovementReason.OTHER_GOODS);
         } else if (kind == Act.RELEASE) {
-            note(StoredOnly.CASE_LABEL);
+            note(NoMovementReason.CASE_LABEL);
         } else if (kind == Act.CANCEL) {
             warn(
                     "epcis.only-noted",
@@ -187,7 +187,7 @@ record EventMapping(int place, EpcisEvent event, MappingContext context, Optiona
         context.plan().warnings().add(new EventFault(place, code, detail));
     }
 
-    void note(StoredOnly reason) {
+    void note(NoMovementReason reason) {
         context.plan().warnings().add(reason.of(place));
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.step;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 final class LotCorrections {
     private final MappingContext context;
-    private final Map<Integer, KeptEvent> events;
+    private final Map<Integer, ValidatedEvent> events;
 
     /** The place of the event that commissions each item, among those that are not declared wrong. */
     private final Map<IssuedItem, Integer> commissionings = new HashMap<>();
@@ -36,10 +36,13 @@ final class LotCorrections {
 
     /** @param earlier the declarations of earlier documents */
     LotCorrections(
-            MappingContext context, Map<Integer, KeptEvent> events, DocumentOutline outline, List<KeptEvent> earlier) {
+            MappingContext context,
+            Map<Integer, ValidatedEvent> events,
+            DocumentOutline outline,
+            List<ValidatedEvent> earlier) {
         this.context = context;
         this.events = events;
-        if (earlier.isEmpty() && events.values().stream().noneMatch(KeptEvent::declaresError)) {
+        if (earlier.isEmpty() && events.values().stream().noneMatch(ValidatedEvent::declaresError)) {
             return;
         }
         outline.commissioned.forEach((place, epcs) -> items(epcs).forEach(item -> commissionings.put(item, place)));
@@ -62,7 +65,7 @@ final class LotCorrections {
         for (int place : items.stream()
                 .flatMap(item -> Stream.ofNullable(commissionings.get(item)))
                 .collect(Collectors.toSet())) {
-            KeptEvent kept = Objects.requireNonNull(events.get(place));
+            ValidatedEvent kept = Objects.requireNonNull(events.get(place));
             EpcisEvent right = kept.event();
             boolean belongs = inThisDocument
                     || right.time() == wrong.time()
@@ -102,7 +105,7 @@ final class LotCorrections {
             new StepBuilder(mapping, new DocumentUnits.Contents(items, Set.of()), items)
                     .add(Act.CORRECT, EventStep.TO_LOT + lot(mapping.event()));
         } else {
-            mapping.note(StoredOnly.ALREADY_RECORDED);
+            mapping.note(NoMovementReason.ALREADY_RECORDED);
         }
         return true;
     }

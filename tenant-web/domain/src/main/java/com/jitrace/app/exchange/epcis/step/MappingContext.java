@@ -3,7 +3,7 @@ package com.jitrace.app.exchange.epcis.step;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.goods.serial.Makers;
+import com.jitrace.app.goods.serial.AuthorisedMakers;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.Act;
@@ -28,7 +28,7 @@ record MappingContext(
         TradeDirectory directory,
         DocumentGoods goods,
         Function<IssuedItem, ItemState> states,
-        Makers makers,
+        AuthorisedMakers makers,
         Set<String> outsideCustomers,
         BiPredicate<OrganisationId, String> mayShip,
         Predicate<String> isSilent) {

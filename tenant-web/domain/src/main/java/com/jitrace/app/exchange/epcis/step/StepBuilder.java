@@ -118,7 +118,7 @@ final class StepBuilder {
     private boolean plan(Act kind, DocumentUnits.Contents goods, String other) {
         EventStep step = step(kind, goods, other);
         if (isRepeated(step, goods)) {
-            mapping.note(StoredOnly.ALREADY_RECORDED);
+            mapping.note(NoMovementReason.ALREADY_RECORDED);
             return false;
         }
         Optional<EventFault> fault = fault(step, goods);

@@ -5,13 +5,13 @@ import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.recording.PlaceInput;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import java.util.HashMap;
@@ -45,13 +45,13 @@ final class TradeDirectory {
             SiteRepository siteRepository,
             ProductRepository productRepository,
             Databases databases,
-            Organisations organisations,
-            Partners partners,
+            OrganisationDirectory organisationDirectory,
+            PartnerLookup partnerLookup,
             OrganisationId self) {
         Supplier<List<Site>> withGln = siteRepository::openWithGln;
-        for (Party party : organisations.parties(self, PartyScope.NOT_DECLINED)) {
+        for (Party party : organisationDirectory.parties(self, PartyScope.NOT_DECLINED)) {
             OrganisationId brand = party.tenant();
-            List<Site> sites = partners.lasts(party) ? databases.readOnly(brand, withGln) : List.of();
+            List<Site> sites = partnerLookup.lasts(party) ? databases.readOnly(brand, withGln) : List.of();
             if (sites.stream().anyMatch(site -> site.party().equals(party.id()))) {
 
                 databases
@@ -62,7 +62,7 @@ final class TradeDirectory {
             brands.put(
                     brand,
                     new BrandSites(
-                            organisations.brandParty(brand),
+                            organisationDirectory.brandParty(brand),
                             party.id(),
                             sites.stream().collect(Collectors.groupingBy(Site::gln))));
         }

@@ -2,7 +2,7 @@ package com.jitrace.app.exchange.epcis.store;
 
 import com.jitrace.app.exchange.epcis.format.DocumentWriter;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.KeptEvent;
+import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.EntryFeedQueries;
 import jakarta.enterprise.context.Dependent;
@@ -26,9 +26,9 @@ public class EpcisEventRepository {
     private static final int KEYS_PER_QUERY_MAX = 500;
 
     /** @param leaf log index of the entry that it was made from; 0 for a captured event */
-    public record NewEvent(KeptEvent kept, long leaf) {}
+    public record NewEvent(ValidatedEvent kept, long leaf) {}
 
-    public record Row(long id, KeptEvent kept, long recordTime, long leaf) {
+    public record Row(long id, ValidatedEvent kept, long recordTime, long leaf) {
         public DocumentWriter.Dated dated() {
             return new DocumentWriter.Dated(kept, recordTime);
         }
@@ -43,8 +43,8 @@ public class EpcisEventRepository {
         this.longRowRepository = longRowRepository;
     }
 
-    public static KeptEvent kept(ResultSet row) throws SQLException {
-        return new KeptEvent(
+    public static ValidatedEvent kept(ResultSet row) throws SQLException {
+        return new ValidatedEvent(
                 row.getString("body"),
                 row.getString("event_id"),
                 row.getString("hash"),
@@ -69,7 +69,7 @@ public class EpcisEventRepository {
         List<List<Object>> terms = new ArrayList<>();
         for (NewEvent one : events) {
             long id = first + rows.size();
-            KeptEvent kept = one.kept();
+            ValidatedEvent kept = one.kept();
             EpcisEvent event = kept.event();
             rows.add(List.of(
                     kept.text(),
@@ -114,7 +114,7 @@ public class EpcisEventRepository {
     }
 
     /** The newest error declarations of events with this business step that were recorded since this time. */
-    public List<KeptEvent> declarations(String bizStep, long since, int max) {
+    public List<ValidatedEvent> declarations(String bizStep, long since, int max) {
         return Sql.of(
                         "SELECT " + KEPT_COLUMNS + " FROM epcis_term w JOIN epcis_event e ON e.id = w.event"
                                 + " JOIN epcis_term s ON s.term = ? AND s.event = w.event"
@@ -141,7 +141,8 @@ public class EpcisEventRepository {
 
     /** The event with this eventID, and its error declaration. */
     public List<Row> withId(String eventId) {
-        return where(Sql.of("event_key IN (?)", List.of(KeptEvent.key(eventId, false), KeptEvent.key(eventId, true))));
+        return where(Sql.of(
+                "event_key IN (?)", List.of(ValidatedEvent.key(eventId, false), ValidatedEvent.key(eventId, true))));
     }
 
     public List<Row> withIds(List<Long> ids) {

@@ -1,8 +1,8 @@
 package com.jitrace.app.exchange.epcis.store;
 
+import com.jitrace.app.exchange.epcis.format.CbvVocabulary;
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.Vocabulary;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +50,7 @@ public enum IndexedField {
         Set<String> all = new HashSet<>();
         for (IndexedField field : values()) {
             for (String path : field.paths) {
-                event.texts(path).forEach(value -> all.add(field.term(Vocabulary.comparable(value))));
+                event.texts(path).forEach(value -> all.add(field.term(CbvVocabulary.comparable(value))));
             }
         }
         return all;

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.subscription;
 
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.EpcisProblem;
+import com.jitrace.app.exchange.epcis.format.EpcisException;
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -102,7 +102,7 @@ final class QuerySchedule {
                 .max(Comparator.comparing(TemporalUnit::getDuration));
     }
 
-    static EpcisProblem wrong(String detail) {
-        return new EpcisProblem(EpcisProblem.Kind.SUBSCRIPTION, detail);
+    static EpcisException wrong(String detail) {
+        return new EpcisException(EpcisException.Kind.SUBSCRIPTION, detail);
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.subscription;
 
-import com.jitrace.app.exchange.webhook.MessageQueue;
 import com.jitrace.app.exchange.webhook.NewMessage;
+import com.jitrace.app.exchange.webhook.WebhookMessageQueue;
 import com.jitrace.app.exchange.webhook.WebhookRepository;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.key.Keyring;
@@ -28,7 +28,7 @@ class SubscriptionEndpoints {
     record Endpoint(String id, String secret, byte[] wrappedToken) {}
 
     private final OutboundGuard guard;
-    private final MessageQueue queue;
+    private final WebhookMessageQueue webhookMessageQueue;
     private final Keyring keyring;
     private final EpcisSubscriptionRepository epcisSubscriptionRepository;
     private final WebhookRepository webhookRepository;
@@ -36,12 +36,12 @@ class SubscriptionEndpoints {
     @Inject
     SubscriptionEndpoints(
             OutboundGuard guard,
-            MessageQueue queue,
+            WebhookMessageQueue webhookMessageQueue,
             Keyring keyring,
             EpcisSubscriptionRepository epcisSubscriptionRepository,
             WebhookRepository webhookRepository) {
         this.guard = guard;
-        this.queue = queue;
+        this.webhookMessageQueue = webhookMessageQueue;
         this.keyring = keyring;
         this.epcisSubscriptionRepository = epcisSubscriptionRepository;
         this.webhookRepository = webhookRepository;
@@ -55,7 +55,7 @@ class SubscriptionEndpoints {
 
     /** @param token for GS1's signature; "" takes the webhook's secret */
     Endpoint open(OrganisationId organisation, Grantor grantor, String query, String url, String token) {
-        MessageQueue.Opened opened = queue.open(grantor, "EPCIS " + query, url);
+        WebhookMessageQueue.Opened opened = webhookMessageQueue.open(grantor, "EPCIS " + query, url);
         return new Endpoint(
                 opened.id(),
                 opened.secret(),
@@ -68,14 +68,14 @@ class SubscriptionEndpoints {
 
     /** False when the endpoint takes nothing at present. */
     boolean send(OrganisationId organisation, String id, String key, String document) {
-        if (queue.find(id).isEmpty()) {
+        if (webhookMessageQueue.find(id).isEmpty()) {
             close(id);
             return false;
         }
         byte[] wrapped = epcisSubscriptionRepository.wrappedKey(id);
         byte[] body = document.getBytes(StandardCharsets.UTF_8);
-        return queue.pending(id) < PENDING_MESSAGES_MAX
-                && queue.add(
+        return webhookMessageQueue.pending(id) < PENDING_MESSAGES_MAX
+                && webhookMessageQueue.add(
                         id,
                         new NewMessage(
                                 "epcis.results",

@@ -1,7 +1,7 @@
 package com.jitrace.app.exchange.epcis.work;
 
 import com.jitrace.app.organisation.tenancy.Sql;
-import com.jitrace.app.organisation.upkeep.Chore;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
@@ -24,7 +24,7 @@ class EpcisWorkQueries {
     long nextDueAt() {
         List<Sql> times = sources.stream()
                 .flatMap(source -> source.dueTimes().stream())
-                .map(time -> Sql.of("COALESCE((?), ?)", time, Chore.NEVER))
+                .map(time -> Sql.of("COALESCE((?), ?)", time, ScheduledTask.NEVER))
                 .toList();
         return Sql.of("SELECT LEAST(?)", Sql.joined(", ", times)).number(session);
     }

@@ -1,11 +1,11 @@
 package com.jitrace.app.exchange.route.export;
 
-import com.jitrace.app.exchange.route.RouteFailure;
+import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.credential.Secrets;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -38,7 +38,7 @@ public class TableFileQueries {
 
     private final UnitOfWork unitOfWork;
     private final GoodsNameQueries goodsNameQueries;
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final Session session;
     private final EntryFeedQueries entryFeedQueries;
     private final WhereaboutsQueries whereaboutsQueries;
@@ -47,13 +47,13 @@ public class TableFileQueries {
     TableFileQueries(
             UnitOfWork unitOfWork,
             GoodsNameQueries goodsNameQueries,
-            Organisations organisations,
+            OrganisationDirectory organisationDirectory,
             Session session,
             EntryFeedQueries entryFeedQueries,
             WhereaboutsQueries whereaboutsQueries) {
         this.unitOfWork = unitOfWork;
         this.goodsNameQueries = goodsNameQueries;
-        this.organisations = organisations;
+        this.organisationDirectory = organisationDirectory;
         this.session = session;
         this.entryFeedQueries = entryFeedQueries;
         this.whereaboutsQueries = whereaboutsQueries;
@@ -117,10 +117,10 @@ public class TableFileQueries {
                                         one.place())))
                         .toList();
         if (held.size() > STOCK_ROWS_MAX) {
-            throw new RouteFailure("routes.stock-too-large", STOCK_ROWS_MAX);
+            throw new RouteException("routes.stock-too-large", STOCK_ROWS_MAX);
         }
         OutgoingTable table = table("stock", "items holder to region", held);
-        return Optional.of(Secrets.sha256(table.csv()))
+        return Optional.of(SecretTokens.sha256(table.csv()))
                 .filter(hash -> !hash.equals(cursor))
                 .map(hash -> new OutgoingFile.Next(table.as(format), hash, false));
     }
@@ -134,7 +134,7 @@ public class TableFileQueries {
                 "SELECT p.gtin, p.name, b.ref FROM code_batch b JOIN product p ON p.id = b.product_id WHERE b.ref IN (?)",
                 rows.stream().map(BatchRow::ref).collect(Collectors.toSet()));
         Map<String, List<String>> batches = new HashMap<>();
-        for (Party party : organisations.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED)) {
+        for (Party party : organisationDirectory.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED)) {
             unitOfWork
                     .readDatabaseOf(
                             party.tenant(),

@@ -6,19 +6,19 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.goods.movement.CheckedSteps;
 import com.jitrace.app.goods.movement.step.Step;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.goods.selection.VisibleCodes;
+import com.jitrace.app.goods.selection.VisibleCodeReader;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
@@ -50,14 +50,18 @@ public class LabelLookup {
     }
 
     private final CurrentUser user;
-    private final VisibleCodes codes;
+    private final VisibleCodeReader visibleCodeReader;
     private final SelectionResolver resolver;
     private final GoodsNameQueries goodsNameQueries;
 
     @Inject
-    LabelLookup(CurrentUser user, VisibleCodes codes, SelectionResolver resolver, GoodsNameQueries goodsNameQueries) {
+    LabelLookup(
+            CurrentUser user,
+            VisibleCodeReader visibleCodeReader,
+            SelectionResolver resolver,
+            GoodsNameQueries goodsNameQueries) {
         this.user = user;
-        this.codes = codes;
+        this.visibleCodeReader = visibleCodeReader;
         this.resolver = resolver;
         this.goodsNameQueries = goodsNameQueries;
     }
@@ -71,7 +75,8 @@ public class LabelLookup {
 
     /** Those that are adopted serials or the SGTINs of cases. A short serial without its GTIN does not count, because it may be a lot number. */
     public Set<String> serialsAmong(List<String> texts) {
-        return codes.translate(
+        return visibleCodeReader
+                .translate(
                         user.required().organisation(),
                         texts.stream()
                                 .filter(text -> text.length() >= SERIAL_CHARACTERS_MIN)
@@ -81,8 +86,8 @@ public class LabelLookup {
 
     public FoundLabels find(List<String> texts) {
         OrganisationId self = user.required().organisation();
-        Map<String, Code> read = codes.read(self, texts);
-        Map<Code, IssuedItem> items = codes.locate(self, read.values());
+        Map<String, Code> read = visibleCodeReader.read(self, texts);
+        Map<Code, IssuedItem> items = visibleCodeReader.locate(self, read.values());
         // a unit that is not found gets its fault below
         Map<String, BrandShare> units = resolver.units(
                 self,
@@ -125,10 +130,10 @@ public class LabelLookup {
                 .toList();
     }
 
-    public static List<RouteFault> faults(Recorded.NotRecorded not) {
+    public static List<RouteFault> faults(RecordingResult.NotRecorded not) {
         return not.refusals().stream()
                 .map(refusal -> RouteFault.worded(
-                        refusal.publicCode(), Translated.by(language -> refusal.sentence(Texts.in(language)))))
+                        refusal.publicCode(), BilingualText.by(language -> refusal.sentence(Texts.in(language)))))
                 .toList();
     }
 
@@ -137,7 +142,7 @@ public class LabelLookup {
                 .map(goods -> refusal.sentence(
                         texts, text, 1, goodsNameQueries.parties().getOrDefault(goods.other(), goods.other())))
                 .orElseGet(() -> refusal.sentence(texts));
-        return RouteFault.worded(refusal.publicCode(), Translated.by(sentence.compose(Texts::in)))
+        return RouteFault.worded(refusal.publicCode(), BilingualText.by(sentence.compose(Texts::in)))
                 .about(text);
     }
 }

@@ -1,10 +1,10 @@
 package com.jitrace.app.exchange.route.goods;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -14,22 +14,22 @@ import java.util.Optional;
 @ApplicationScoped
 public class ProductLookup {
     private final CurrentUser user;
-    private final Organisations organisations;
-    private final Catalogue catalogue;
+    private final OrganisationDirectory organisationDirectory;
+    private final ProductCatalogue productCatalogue;
 
     @Inject
-    ProductLookup(CurrentUser user, Organisations organisations, Catalogue catalogue) {
+    ProductLookup(CurrentUser user, OrganisationDirectory organisationDirectory, ProductCatalogue productCatalogue) {
         this.user = user;
-        this.organisations = organisations;
-        this.catalogue = catalogue;
+        this.organisationDirectory = organisationDirectory;
+        this.productCatalogue = productCatalogue;
     }
 
     /** By GTIN, or by an SKU of its own catalogue. A dealer's SKUs are not those of its brands. */
     public Optional<Product> find(String number) {
         OrganisationId self = user.required().organisation();
-        return organisations.parties(self, PartyScope.ACTIVE_OR_OFFERED).stream()
-                .flatMap(party -> catalogue.withGtin(party.tenant(), number).stream())
+        return organisationDirectory.parties(self, PartyScope.ACTIVE_OR_OFFERED).stream()
+                .flatMap(party -> productCatalogue.withGtin(party.tenant(), number).stream())
                 .findFirst()
-                .or(() -> catalogue.withSku(self, number));
+                .or(() -> productCatalogue.withSku(self, number));
     }
 }

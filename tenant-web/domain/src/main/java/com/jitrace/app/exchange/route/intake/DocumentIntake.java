@@ -1,17 +1,17 @@
 package com.jitrace.app.exchange.route.intake;
 
-import com.jitrace.app.exchange.route.DocumentOutcome;
+import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteDocument;
-import com.jitrace.app.exchange.route.RouteFailure;
+import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteJson;
 import com.jitrace.app.exchange.route.RouteReceipt;
-import com.jitrace.app.exchange.route.RouteReceipts;
-import com.jitrace.app.exchange.route.order.StoredOrder;
-import com.jitrace.app.exchange.route.order.TakingOrders;
+import com.jitrace.app.exchange.route.RouteReceiptService;
+import com.jitrace.app.exchange.route.order.ShopOrderIntake;
+import com.jitrace.app.exchange.route.order.ShopOrderJson;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.spi.connector.TradeDocument;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,46 +26,49 @@ public class DocumentIntake {
     private static final int CHARACTERS_MAX = 1_000_000;
     private static final int ID_CHARACTERS_MAX = 200;
 
-    private final RouteReceipts receipts;
-    private final ShippingDeliveries deliveries;
-    private final TakingOrders orders;
+    private final RouteReceiptService routeReceiptService;
+    private final DeliveryShipmentRecorder deliveryShipmentRecorder;
+    private final ShopOrderIntake shopOrderIntake;
 
     @Inject
-    DocumentIntake(RouteReceipts receipts, ShippingDeliveries deliveries, TakingOrders orders) {
-        this.receipts = receipts;
-        this.deliveries = deliveries;
-        this.orders = orders;
+    DocumentIntake(
+            RouteReceiptService routeReceiptService,
+            DeliveryShipmentRecorder deliveryShipmentRecorder,
+            ShopOrderIntake shopOrderIntake) {
+        this.routeReceiptService = routeReceiptService;
+        this.deliveryShipmentRecorder = deliveryShipmentRecorder;
+        this.shopOrderIntake = shopOrderIntake;
     }
 
     /** @param arrival a failed document is tried again only if this or its content has changed */
     public RouteReceipt take(Route route, TradeDocument read, String arrival) {
-        TradeDocument kept = read instanceof TradeDocument.Order order ? TakingOrders.withRegionOnly(order) : read;
+        TradeDocument kept = read instanceof TradeDocument.Order order ? ShopOrderIntake.withRegionOnly(order) : read;
         RouteDocument document = describe(route, kept, arrival);
         return document.content().isEmpty()
-                ? receipts.issue(route, document, DocumentOutcome.failed(tooLarge()))
+                ? routeReceiptService.issue(route, document, DocumentResult.failed(tooLarge()))
                 : answer(route, document, kept);
     }
 
     /** Keeps an order for the next run of a route that cannot work now. */
     public RouteReceipt queue(OrganisationId organisation, Route route, TradeDocument.Order read) {
-        TradeDocument.Order kept = TakingOrders.withRegionOnly(read);
+        TradeDocument.Order kept = ShopOrderIntake.withRegionOnly(read);
         RouteDocument document = describe(route, kept, "");
         if (document.content().isEmpty()) {
-            throw new RouteFailure(tooLarge());
+            throw new RouteException(tooLarge());
         }
-        return orders.queue(organisation, route, document, kept);
+        return shopOrderIntake.queue(organisation, route, document, kept);
     }
 
     /** Without its content if it is too large. */
     private static RouteDocument describe(Route route, TradeDocument kept, String arrival) {
         String content = switch (kept) {
-            case TradeDocument.Order order -> StoredOrder.write(order);
-            case TradeDocument.Delivery delivery -> RouteJson.write(StoredDelivery.of(delivery));
+            case TradeDocument.Order order -> ShopOrderJson.write(order);
+            case TradeDocument.Delivery delivery -> RouteJson.write(DeliveryJson.of(delivery));
         };
         return new RouteDocument(
                 route.receiptId((kept instanceof TradeDocument.Order ? "order/" : "delivery/") + kept.id()),
                 kept.number(),
-                Secrets.sha256(arrival + content),
+                SecretTokens.sha256(arrival + content),
                 content.length() > CHARACTERS_MAX || kept.id().length() > ID_CHARACTERS_MAX ? "" : content);
     }
 
@@ -75,7 +78,7 @@ public class DocumentIntake {
 
     /** Tries some of the documents that are queued; false if there were none. */
     public boolean retryQueued(Route route) {
-        List<RouteReceipt> queued = receipts.inState(route, DocumentOutcome.State.QUEUED).stream()
+        List<RouteReceipt> queued = routeReceiptService.inState(route, DocumentResult.State.QUEUED).stream()
                 .filter(receipt -> !receipt.document().isFile())
                 .toList();
         queued.forEach(receipt -> answer(route, receipt.document(), stored(receipt)));
@@ -83,14 +86,15 @@ public class DocumentIntake {
     }
 
     private RouteReceipt answer(Route route, RouteDocument document, TradeDocument read) {
-        Optional<RouteReceipt> earlier = receipts.find(document.id()).filter(receipt -> receipt.answers(document));
+        Optional<RouteReceipt> earlier =
+                routeReceiptService.find(document.id()).filter(receipt -> receipt.answers(document));
         return switch (read) {
             case TradeDocument.Order order ->
                 earlier.filter(receipt -> receipt.document().content().equals(document.content()))
-                        .orElseGet(() -> orders.take(route, document, order));
+                        .orElseGet(() -> shopOrderIntake.take(route, document, order));
             case TradeDocument.Delivery delivery ->
                 earlier.map(receipt -> isSame(receipt, delivery) ? receipt : changed(route, document))
-                        .orElseGet(() -> deliveries.ship(route, document, delivery));
+                        .orElseGet(() -> deliveryShipmentRecorder.ship(route, document, delivery));
         };
     }
 
@@ -104,16 +108,16 @@ public class DocumentIntake {
     }
 
     private RouteReceipt changed(Route route, RouteDocument document) {
-        return receipts.issue(
+        return routeReceiptService.issue(
                 route,
                 new RouteDocument(route.receiptId("changed/" + document.id()), document.name(), document.arrival(), ""),
-                DocumentOutcome.failed(RouteFault.of("routes.delivery-changed")));
+                DocumentResult.failed(RouteFault.of("routes.delivery-changed")));
     }
 
     private static TradeDocument stored(RouteReceipt receipt) {
         String json = receipt.document().content();
         return JsonFactory.read(json).containsKey("destination")
-                ? StoredOrder.read(json)
-                : RouteJson.read(json, StoredDelivery.class).delivery();
+                ? ShopOrderJson.read(json)
+                : RouteJson.read(json, DeliveryJson.class).delivery();
     }
 }

@@ -1,15 +1,15 @@
 package com.jitrace.app.exchange.route.intake;
 
-import com.jitrace.app.exchange.epcis.capture.Capture;
-import com.jitrace.app.exchange.epcis.capture.CapturingEvents;
-import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
-import com.jitrace.app.exchange.epcis.format.EpcisProblem;
+import com.jitrace.app.exchange.epcis.capture.EpcisCapture;
+import com.jitrace.app.exchange.epcis.capture.EpcisCaptureService;
+import com.jitrace.app.exchange.epcis.capture.OpenEventService;
+import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.format.EventFault;
-import com.jitrace.app.exchange.route.DocumentOutcome;
+import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.Route;
-import com.jitrace.app.exchange.route.RouteFailure;
+import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.RouteFault;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.io.ByteArrayInputStream;
@@ -19,43 +19,45 @@ import java.util.List;
 /** Captures an EPCIS document as the REST interface does. A capture knows the events that it has, so a crash before the receipt does no harm. */
 @ApplicationScoped
 class EpcisIntake {
-    private final CapturingEvents capturing;
-    private final HandlingOpenEvents handling;
+    private final EpcisCaptureService epcisCaptureService;
+    private final OpenEventService openEventService;
 
     @Inject
-    EpcisIntake(CapturingEvents capturing, HandlingOpenEvents handling) {
-        this.handling = handling;
-        this.capturing = capturing;
+    EpcisIntake(EpcisCaptureService epcisCaptureService, OpenEventService openEventService) {
+        this.openEventService = openEventService;
+        this.epcisCaptureService = epcisCaptureService;
     }
 
-    DocumentOutcome take(Route route, byte[] file) {
+    DocumentResult take(Route route, byte[] file) {
         try {
-            return outcome(capturing.capture(
+            return outcome(epcisCaptureService.capture(
                     new ByteArrayInputStream(file),
-                    route.setting("on-fault").equals("rest") ? Capture.OnError.PROCEED : Capture.OnError.ROLLBACK));
-        } catch (EpcisProblem e) {
-            if (e.kind() == EpcisProblem.Kind.TOO_MANY) {
-                throw new RouteFailure("routes.busy");
+                    route.setting("on-fault").equals("rest")
+                            ? EpcisCapture.OnError.PROCEED
+                            : EpcisCapture.OnError.ROLLBACK));
+        } catch (EpcisException e) {
+            if (e.kind() == EpcisException.Kind.TOO_MANY) {
+                throw new RouteException("routes.busy");
             }
             return e.faults().isEmpty()
-                    ? DocumentOutcome.failed(RouteFault.of("routes.epcis", String.valueOf(e.getMessage())))
-                    : DocumentOutcome.failed(faults(e.faults()));
+                    ? DocumentResult.failed(RouteFault.of("routes.epcis", String.valueOf(e.getMessage())))
+                    : DocumentResult.failed(faults(e.faults()));
         }
     }
 
-    DocumentOutcome look(String capture) {
-        return capturing
+    DocumentResult look(String capture) {
+        return epcisCaptureService
                 .find(capture)
                 .map(EpcisIntake::outcome)
-                .orElseGet(() -> DocumentOutcome.failed(RouteFault.of("routes.capture-forgotten")));
+                .orElseGet(() -> DocumentResult.failed(RouteFault.of("routes.capture-forgotten")));
     }
 
-    DocumentOutcome runAgain(String capture) {
-        handling.runAgain(capture);
+    DocumentResult runAgain(String capture) {
+        openEventService.runAgain(capture);
         return look(capture);
     }
 
-    private static DocumentOutcome outcome(Capture capture) {
+    private static DocumentResult outcome(EpcisCapture capture) {
         List<RouteFault> remarks = new ArrayList<>(faults(capture.errors()));
         if (capture.waiting() + capture.onlyStored() > 0) {
             remarks.add(RouteFault.of("captures.counts", capture.moved(), capture.waiting(), capture.onlyStored()));
@@ -64,19 +66,20 @@ class EpcisIntake {
         capture.notes()
                 .forEach(note -> remarks.add(RouteFault.worded(
                         note.first().code(),
-                        Translated.of(
+                        BilingualText.of(
                                 "captures.note", note.events(), note.first().detail()))));
-        return new DocumentOutcome(
+        return new DocumentResult(
                 state(capture), capture.stored() + capture.repeated(), List.of(), capture.id(), remarks);
     }
 
-    private static DocumentOutcome.State state(Capture capture) {
+    private static DocumentResult.State state(EpcisCapture capture) {
         if (capture.running()) {
-            return DocumentOutcome.State.PENDING;
-        } else if (!capture.success() && (capture.stored() == 0 || capture.onError() == Capture.OnError.ROLLBACK)) {
-            return DocumentOutcome.State.FAILED;
+            return DocumentResult.State.PENDING;
+        } else if (!capture.success()
+                && (capture.stored() == 0 || capture.onError() == EpcisCapture.OnError.ROLLBACK)) {
+            return DocumentResult.State.FAILED;
         }
-        return capture.waiting() > 0 ? DocumentOutcome.State.WAITING : DocumentOutcome.State.RECORDED;
+        return capture.waiting() > 0 ? DocumentResult.State.WAITING : DocumentResult.State.RECORDED;
     }
 
     private static List<RouteFault> faults(List<EventFault> faults) {
@@ -86,7 +89,7 @@ class EpcisIntake {
                         RouteFault.EVENT,
                         "",
                         fault.code(),
-                        Translated.of("routes.epcis", fault.detail()),
+                        BilingualText.of("routes.epcis", fault.detail()),
                         ""))
                 .toList();
     }

@@ -1,15 +1,15 @@
 package com.jitrace.app.exchange.route.intake;
 
-import com.jitrace.app.exchange.route.ConnectorCalls;
-import com.jitrace.app.exchange.route.DocumentOutcome;
+import com.jitrace.app.exchange.route.ConnectorCaller;
+import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteDocument;
-import com.jitrace.app.exchange.route.RouteFailure;
+import com.jitrace.app.exchange.route.RouteException;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteKind;
 import com.jitrace.app.exchange.route.RouteReceipt;
-import com.jitrace.app.exchange.route.RouteReceipts;
-import com.jitrace.app.organisation.credential.Secrets;
+import com.jitrace.app.exchange.route.RouteReceiptService;
+import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.merkle.Hash;
 import com.jitrace.spi.connector.Connector;
@@ -30,23 +30,23 @@ public class FileIntake {
     private static final int MEBIBYTES_MAX = 8;
     private static final int EPCIS_MEBIBYTES_MAX = 32;
 
-    private final RouteReceipts receipts;
+    private final RouteReceiptService routeReceiptService;
     private final TableIntake tables;
     private final EpcisIntake epcis;
-    private final ConnectorCalls connectors;
+    private final ConnectorCaller connectorCaller;
     private final DocumentIntake documents;
 
     @Inject
     FileIntake(
-            RouteReceipts receipts,
+            RouteReceiptService routeReceiptService,
             TableIntake tables,
             EpcisIntake epcis,
-            ConnectorCalls connectors,
+            ConnectorCaller connectorCaller,
             DocumentIntake documents) {
-        this.receipts = receipts;
+        this.routeReceiptService = routeReceiptService;
         this.tables = tables;
         this.epcis = epcis;
-        this.connectors = connectors;
+        this.connectorCaller = connectorCaller;
         this.documents = documents;
     }
 
@@ -61,7 +61,7 @@ public class FileIntake {
      */
     public List<RouteReceipt> take(Route route, RouteKind kind, String name, String arrival, byte[] file) {
         RouteDocument whole = whole(route, name, arrival, file);
-        Optional<RouteReceipt> earlier = receipts.find(whole.id()).filter(receipt -> receipt.answers(whole));
+        Optional<RouteReceipt> earlier = routeReceiptService.find(whole.id()).filter(receipt -> receipt.answers(whole));
         if (earlier.isPresent()) {
             return List.of(earlier.get());
         }
@@ -70,7 +70,7 @@ public class FileIntake {
         }
         return switch (kind.work()) {
             case TABLES_IN -> List.of(tables.take(route, whole, file));
-            case EPCIS_IN -> List.of(receipts.issue(route, whole, epcis.take(route, file)));
+            case EPCIS_IN -> List.of(routeReceiptService.issue(route, whole, epcis.take(route, file)));
             case DELIVERIES, ORDERS ->
                 read(
                         route,
@@ -95,7 +95,7 @@ public class FileIntake {
     /** Keeps the orders of a signed message for the next run. Empty if it has other documents, or too many. */
     public Optional<List<RouteReceipt>> queueSigned(
             OrganisationId organisation, Route route, Map<String, String> headers, byte[] body) {
-        List<TradeDocument> found = connectors.read(
+        List<TradeDocument> found = connectorCaller.read(
                 route,
                 HookConnector.class,
                 body.length,
@@ -112,7 +112,7 @@ public class FileIntake {
                 route.receiptId(
                         "file/" + route.setting("act") + "/" + Hash.over(file).hex()),
                 name,
-                Secrets.sha256(arrival),
+                SecretTokens.sha256(arrival),
                 "");
     }
 
@@ -124,9 +124,9 @@ public class FileIntake {
             BiFunction<C, Map<String, String>, List<TradeDocument>> reading) {
         List<TradeDocument> found;
         try {
-            found = connectors.read(
+            found = connectorCaller.read(
                     route, kind, bytes, (connector, settings) -> List.copyOf(reading.apply(connector, settings)));
-        } catch (RouteFailure e) {
+        } catch (RouteException e) {
             return refuse(route, whole, e.fault());
         }
         return found.size() > DOCUMENTS_MAX
@@ -137,6 +137,6 @@ public class FileIntake {
     }
 
     private List<RouteReceipt> refuse(Route route, RouteDocument whole, RouteFault why) {
-        return List.of(receipts.issue(route, whole, DocumentOutcome.failed(why)));
+        return List.of(routeReceiptService.issue(route, whole, DocumentResult.failed(why)));
     }
 }

@@ -1,20 +1,20 @@
 package com.jitrace.app.exchange.route.intake;
 
-import com.jitrace.app.exchange.route.DocumentOutcome;
+import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteDocument;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteReceipt;
-import com.jitrace.app.exchange.route.RouteReceipts;
-import com.jitrace.app.goods.fileimport.ImportingMovements;
+import com.jitrace.app.exchange.route.RouteReceiptService;
+import com.jitrace.app.goods.fileimport.MovementImportService;
 import com.jitrace.app.insight.stock.OwnTradeQueries;
 import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.organisation.importing.ImportOutcome;
-import com.jitrace.app.organisation.importing.ImportingFiles;
+import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -24,20 +24,20 @@ import java.util.stream.Stream;
 /** Imports a table as the console does. The import knows a file that it has recorded, so a crash before the receipt does no harm. */
 @ApplicationScoped
 class TableIntake {
-    private final ImportingMovements importing;
+    private final MovementImportService movementImportService;
     private final OwnTradeQueries ownTradeQueries;
-    private final RouteReceipts receipts;
-    private final ImportingFiles files;
+    private final RouteReceiptService routeReceiptService;
+    private final FileImportService fileImportService;
 
     @Inject
     TableIntake(
-            ImportingMovements importing,
+            MovementImportService movementImportService,
             OwnTradeQueries ownTradeQueries,
-            RouteReceipts receipts,
-            ImportingFiles files) {
-        this.files = files;
-        this.receipts = receipts;
-        this.importing = importing;
+            RouteReceiptService routeReceiptService,
+            FileImportService fileImportService) {
+        this.fileImportService = fileImportService;
+        this.routeReceiptService = routeReceiptService;
+        this.movementImportService = movementImportService;
         this.ownTradeQueries = ownTradeQueries;
     }
 
@@ -45,39 +45,39 @@ class TableIntake {
         List<String> ignored = Stream.of(route.setting("ignore").split("[,，、]", -1))
                 .filter(header -> !header.isBlank())
                 .toList();
-        ImportOutcome read = importing.read(
+        ImportResult read = movementImportService.read(
                 route.setting("act"), file, ownTradeQueries.profile().zone(), ignored);
         String staged =
-                read instanceof ImportOutcome.Preview preview ? preview.file().id() : "";
-        return receipts.issue(
+                read instanceof ImportResult.Preview preview ? preview.file().id() : "";
+        return routeReceiptService.issue(
                 route,
                 new RouteDocument(document.id(), document.name(), document.arrival(), staged),
                 outcome(route, read, List.of()));
     }
 
-    DocumentOutcome runAgain(Route route, String staged) {
-        return outcome(route, files.look(staged, FileCheck.Window.NONE), List.of());
+    DocumentResult runAgain(Route route, String staged) {
+        return outcome(route, fileImportService.look(staged, FileCheck.Window.NONE), List.of());
     }
 
-    private DocumentOutcome outcome(Route route, ImportOutcome step, List<RouteFault> faults) {
+    private DocumentResult outcome(Route route, ImportResult step, List<RouteFault> faults) {
         return switch (step) {
-            case ImportOutcome.Preview dryRun -> {
+            case ImportResult.Preview dryRun -> {
                 List<RouteFault> found = dryRun.check().faults().stream()
                         .map(fault -> fault(dryRun.check().file(), fault))
                         .toList();
                 yield outcome(
                         route,
-                        importing.commit(
+                        movementImportService.commit(
                                 dryRun.file().id(), route.setting("on-fault").equals("rest")),
                         found);
             }
-            case ImportOutcome.Receipt running
+            case ImportResult.Receipt running
             when !running.isRecorded() ->
-                DocumentOutcome.failed(RouteFault.worded("movements.running", Translated.of("movements.running")));
-            case ImportOutcome.Receipt receipt -> {
+                DocumentResult.failed(RouteFault.worded("movements.running", BilingualText.of("movements.running")));
+            case ImportResult.Receipt receipt -> {
                 Set<Integer> leftOut = Set.copyOf(receipt.leftOut());
-                yield new DocumentOutcome(
-                        DocumentOutcome.State.PENDING,
+                yield new DocumentResult(
+                        DocumentResult.State.PENDING,
                         receipt.file().recorded(),
                         receipt.file().submissions(),
                         "",
@@ -87,12 +87,13 @@ class TableIntake {
                                         .toList(),
                                 receipt.findings()));
             }
-            case ImportOutcome.Unknown gone -> DocumentOutcome.failed(RouteFault.of("routes.file-forgotten"));
-            case ImportOutcome.Refused(FieldFault not) ->
+            case ImportResult.Unknown gone -> DocumentResult.failed(RouteFault.of("routes.file-forgotten"));
+            case ImportResult.Refused(FieldFault not) ->
                 faults.isEmpty()
-                        ? DocumentOutcome.failed(RouteFault.worded(
-                                not.code(), Translated.by(language -> not.why().in(Texts.in(language)))))
-                        : DocumentOutcome.failed(faults);
+                        ? DocumentResult.failed(RouteFault.worded(
+                                not.code(),
+                                BilingualText.by(language -> not.why().in(Texts.in(language)))))
+                        : DocumentResult.failed(faults);
         };
     }
 
@@ -102,7 +103,7 @@ class TableIntake {
                 file.header(fault.field()),
                 fault.value(),
                 fault.code(),
-                Translated.by(language -> fault.withoutParameters(Texts.in(language))),
+                BilingualText.by(language -> fault.withoutParameters(Texts.in(language))),
                 fault.suggestion());
     }
 }

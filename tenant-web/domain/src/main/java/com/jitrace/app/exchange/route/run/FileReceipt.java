@@ -1,6 +1,6 @@
 package com.jitrace.app.exchange.route.run;
 
-import com.jitrace.app.exchange.route.DocumentOutcome;
+import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteReceipt;
 import com.jitrace.app.json.JsonFactory;
@@ -16,7 +16,7 @@ record FileReceipt(String name, String sha256, List<RouteReceipt> documents) {
     }
 
     boolean hasFailed() {
-        return documents.stream().anyMatch(receipt -> receipt.outcome().state() == DocumentOutcome.State.FAILED);
+        return documents.stream().anyMatch(receipt -> receipt.outcome().state() == DocumentResult.State.FAILED);
     }
 
     boolean hasFaults() {

@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.label.logistic;
 
-import com.jitrace.app.label.Figure;
+import com.jitrace.app.label.LabelElement;
 import com.jitrace.app.label.PageGrid;
 import com.jitrace.app.label.PdfLabels;
-import com.jitrace.app.label.Resolution;
+import com.jitrace.app.label.PrinterResolution;
 import com.jitrace.app.label.SvgLabel;
 import com.jitrace.app.label.Typesetter;
 import com.jitrace.app.label.ZplLabels;
@@ -36,14 +36,14 @@ public enum LogisticFormat {
         return this == A4 ? PageGrid.a4(2, 2, 105, 148.5, 105) : PageGrid.roll(100, 150);
     }
 
-    Resolution resolution() {
-        return this == PDF || this == ZPL ? Resolution.DPI_203 : Resolution.DPI_300;
+    PrinterResolution resolution() {
+        return this == PDF || this == ZPL ? PrinterResolution.DPI_203 : PrinterResolution.DPI_300;
     }
 
     public byte[] write(List<LogisticUnit> units, String sender) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (Typesetter typesetter = new Typesetter()) {
-            Iterator<List<Figure>> labels = units.stream()
+            Iterator<List<LabelElement>> labels = units.stream()
                     .map(unit -> LogisticLayout.of(unit, sender, this, typesetter))
                     .iterator();
             if (isPdf()) {

@@ -3,9 +3,9 @@ package com.jitrace.app.goods.label.logistic;
 import com.jitrace.app.goods.label.PrintedLot;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.label.Barcode;
-import com.jitrace.app.label.Figure;
 import com.jitrace.app.label.Gs1Data;
-import com.jitrace.app.label.Resolution;
+import com.jitrace.app.label.LabelElement;
+import com.jitrace.app.label.PrinterResolution;
 import com.jitrace.app.label.Typesetter;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +23,9 @@ final class LogisticLayout {
     private static final int BAR_HEIGHT_MODULES = 64;
     private static final double MATRIX_MODULE_MM = 0.75;
 
-    private final List<Figure> figures = new ArrayList<>();
+    private final List<LabelElement> figures = new ArrayList<>();
     private final Typesetter typesetter;
-    private final Resolution resolution;
+    private final PrinterResolution resolution;
     private final double left;
 
     private LogisticLayout(Typesetter typesetter, LogisticFormat format) {
@@ -34,7 +34,7 @@ final class LogisticLayout {
         left = (format.grid().width() - WIDTH_MM) / 2 + MARGIN_MM;
     }
 
-    static List<Figure> of(LogisticUnit unit, String sender, LogisticFormat format, Typesetter typesetter) {
+    static List<LabelElement> of(LogisticUnit unit, String sender, LogisticFormat format, Typesetter typesetter) {
         LogisticLayout layout = new LogisticLayout(typesetter, format);
         layout.heading(unit, sender);
         layout.data(unit);
@@ -47,7 +47,7 @@ final class LogisticLayout {
         paragraph(sender, 9, 4.5, widthBesideMatrix, 1);
         paragraph(String.join(", ", unit.distinct(LogisticUnit.Content::product)), 15, 3.8, widthBesideMatrix, 3);
         paragraph(unit.items(), 29, 3, widthBesideMatrix, 1);
-        figures.add(new Figure.Box(left, 31.5, TEXT_WIDTH_MM, 0.25));
+        figures.add(new LabelElement.Box(left, 31.5, TEXT_WIDTH_MM, 0.25));
     }
 
     private void data(LogisticUnit unit) {
@@ -73,14 +73,14 @@ final class LogisticLayout {
                     2,
                     32);
         }
-        figures.add(new Figure.Box(left, 65, TEXT_WIDTH_MM, 0.25));
+        figures.add(new LabelElement.Box(left, 65, TEXT_WIDTH_MM, 0.25));
     }
 
     /** GS1 allows content and count only for one product, and a lot only if all items share it. */
     private void symbols(LogisticUnit unit) {
         double module = resolution.nearest(MATRIX_MODULE_MM);
         if (!unit.hasSscc()) {
-            figures.add(new Figure.Symbol(left, 72, module, new Barcode.Qr(unit.number())));
+            figures.add(new LabelElement.Symbol(left, 72, module, new Barcode.Qr(unit.number())));
             return;
         }
         Gs1Data all = Gs1Data.of("00", unit.number());
@@ -95,7 +95,7 @@ final class LogisticLayout {
                     .and(unit.contents().size() == 1 ? first.lot().elements() : List.of());
         }
         Barcode.Gs1Matrix matrix = Barcode.Gs1Matrix.fitting(all);
-        figures.add(new Figure.Symbol(
+        figures.add(new LabelElement.Symbol(
                 resolution.nearest(left + TEXT_WIDTH_MM - matrix.side() * module), MARGIN_MM, module, matrix));
     }
 
@@ -106,8 +106,8 @@ final class LogisticLayout {
             return; // a count of five digits or more, which the matrix still has
         }
         double size = 4.2;
-        figures.add(new Figure.Symbol(centred(barcode.widthModules() * module), top, module, barcode));
-        figures.add(new Figure.Text(
+        figures.add(new LabelElement.Symbol(centred(barcode.widthModules() * module), top, module, barcode));
+        figures.add(new LabelElement.Text(
                 centred(typesetter.width(data.readable(), size)),
                 top + BAR_HEIGHT_MODULES * module + size,
                 size,
@@ -122,15 +122,15 @@ final class LogisticLayout {
         double baseline = 35.5 + row * 10.5;
         double sizeMin = 2.5;
         for (String line : typesetter.wrap(value, sizeMin, width, 1)) {
-            figures.add(new Figure.Text(left + indent, baseline, 3, title));
-            figures.add(typesetter.fit(new Figure.Text(left + indent, baseline + 6.3, 7, line), width));
+            figures.add(new LabelElement.Text(left + indent, baseline, 3, title));
+            figures.add(typesetter.fit(new LabelElement.Text(left + indent, baseline + 6.3, 7, line), width));
         }
     }
 
     private void paragraph(String words, double baseline, double size, double width, int linesMax) {
         List<String> lines = typesetter.wrap(words, size, width, linesMax);
         for (int i = 0; i < lines.size(); i++) {
-            figures.add(new Figure.Text(left, baseline + 1.2 * size * i, size, lines.get(i)));
+            figures.add(new LabelElement.Text(left, baseline + 1.2 * size * i, size, lines.get(i)));
         }
     }
 }

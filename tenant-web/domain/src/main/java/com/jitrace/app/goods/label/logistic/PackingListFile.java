@@ -1,10 +1,10 @@
 package com.jitrace.app.goods.label.logistic;
 
 import com.jitrace.app.goods.lot.LotDays;
-import com.jitrace.app.pdf.About;
-import com.jitrace.app.pdf.Paper;
+import com.jitrace.app.pdf.PdfDocument;
+import com.jitrace.app.pdf.PdfMetadata;
 import com.jitrace.app.table.CsvLine;
-import com.jitrace.app.text.Minute;
+import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.app.text.Texts;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -43,9 +43,9 @@ public record PackingListFile(
 
     public byte[] pdf(Texts texts, Clock clock) {
         String title = texts.say("logistic.list") + " " + subject;
-        try (Paper paper =
-                Paper.begin(new About(title, texts.language().locale(), clock.millis(), sender), clock, PAGES_MAX)) {
-            paper.title(sender + " · " + Minute.of(clock.millis(), ZoneOffset.UTC), title);
+        try (PdfDocument paper = PdfDocument.begin(
+                new PdfMetadata(title, texts.language().locale(), clock.millis(), sender), clock, PAGES_MAX)) {
+            paper.title(sender + " · " + MinuteFormat.of(clock.millis(), ZoneOffset.UTC), title);
             paper.heading(texts.say("logistic.total"));
             paper.table(
                     List.of(4, 7, 4, 4, 2),

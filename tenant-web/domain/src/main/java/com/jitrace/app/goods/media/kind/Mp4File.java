@@ -33,21 +33,21 @@ final class Mp4File {
     private static final int DEPTH_MAX = 8;
     private static final int BOXES_MAX = 10_000;
 
-    private final Bytes file;
+    private final FileBytes file;
     private int boxes;
     private boolean movie;
     private boolean data;
     private boolean video;
-    private Optional<Fault> fault = Optional.empty();
+    private Optional<FileFault> fault = Optional.empty();
 
     /** A box; {@code end} is the place after its last byte. */
     private record Box(String type, long start, long content, long end) {}
 
-    Mp4File(Bytes file) {
+    Mp4File(FileBytes file) {
         this.file = file;
     }
 
-    static boolean begins(Bytes file) {
+    static boolean begins(FileBytes file) {
         long size = file.number(0, 4);
         if (!file.word(4, 4).equals("ftyp") || size < LONG_HEAD_BYTES || size > 1_024) {
             return false;
@@ -61,7 +61,7 @@ final class Mp4File {
         return false;
     }
 
-    Optional<Fault> fault() {
+    Optional<FileFault> fault() {
         for (long place = 0; place < file.length() && fault.isEmpty(); ) {
             Box box = box(place, file.length());
             // cameras add boxes of their own; an appended file does not begin with a size that fits and a name
@@ -69,9 +69,9 @@ final class Mp4File {
                     && box.end() <= file.length()
                     && box.type().chars().allMatch(c -> c >= ' ' && c <= '~');
             if (!TOP.contains(box.type()) && !whole) {
-                return Optional.of(file.length() - place < HEAD_BYTES ? Fault.CUT_OFF : Fault.TRAILING);
+                return Optional.of(file.length() - place < HEAD_BYTES ? FileFault.CUT_OFF : FileFault.TRAILING);
             } else if (box.end() > file.length()) {
-                return Optional.of(Fault.CUT_OFF);
+                return Optional.of(FileFault.CUT_OFF);
             }
             top(box);
             place = box.end();
@@ -79,9 +79,9 @@ final class Mp4File {
         if (fault.isPresent()) {
             return fault;
         } else if (!movie || !data) {
-            return Optional.of(Fault.CUT_OFF);
+            return Optional.of(FileFault.CUT_OFF);
         }
-        return video ? Optional.empty() : Optional.of(Fault.UNKNOWN);
+        return video ? Optional.empty() : Optional.of(FileFault.UNKNOWN);
     }
 
     private void top(Box box) {
@@ -89,7 +89,7 @@ final class Mp4File {
         data |= box.type().equals("mdat");
         // a size of 0 means "to the end of the file", with which an incomplete file cannot be recognised
         if (box.end() <= box.start()) {
-            fault = Optional.of(Fault.DAMAGED);
+            fault = Optional.of(FileFault.DAMAGED);
         } else if (box.type().equals("moov")
                 || box.type().equals("udta")
                 || WITH_KEYS.contains(box.type())
@@ -118,7 +118,7 @@ final class Mp4File {
             chunks(holder, holder.type().equals("stco") ? 4 : 8);
         } else if (PLACES.contains(holder.type())
                 || (holder.type().equals("stsd") && PLACE_TRACKS.contains(file.word(holder.content() + 12, 4)))) {
-            fault = Optional.of(Fault.PLACE);
+            fault = Optional.of(FileFault.PLACE);
         } else if (HOLDERS.contains(holder.type())) {
             children(holder, depth);
         }
@@ -133,7 +133,7 @@ final class Mp4File {
             }
             boolean sound = box.end() > place && box.end() <= holder.end();
             if (!sound || depth >= DEPTH_MAX || ++boxes > BOXES_MAX) {
-                fault = Optional.of(Fault.DAMAGED);
+                fault = Optional.of(FileFault.DAMAGED);
                 return;
             }
             inside(box, depth + 1);
@@ -146,13 +146,13 @@ final class Mp4File {
         long count = file.number(table.content() + 4, 4);
         long first = table.content() + HEAD_BYTES;
         if (count < 0 || first + count * width > table.end()) {
-            fault = Optional.of(Fault.DAMAGED);
+            fault = Optional.of(FileFault.DAMAGED);
             return;
         }
         LongPredicate outside = at -> at < 0 || at >= file.length();
         for (long i = 0; i < count; i++) {
             if (outside.test(file.number(first + i * width, width))) {
-                fault = Optional.of(Fault.CUT_OFF);
+                fault = Optional.of(FileFault.CUT_OFF);
                 return;
             }
         }
@@ -164,7 +164,7 @@ final class Mp4File {
                 if (file.at(place) == key.charAt(0)
                         && file.at(place + 1) == key.charAt(1)
                         && file.word(place, key.length()).equals(key)) {
-                    fault = Optional.of(Fault.PLACE);
+                    fault = Optional.of(FileFault.PLACE);
                     return;
                 }
             }

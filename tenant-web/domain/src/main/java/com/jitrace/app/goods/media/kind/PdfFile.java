@@ -19,27 +19,27 @@ final class PdfFile {
     private static final long INFLATED_BYTES_MAX = 64L << 20;
     private static final int CHUNK_BYTES = 8 << 10;
 
-    private final Bytes file;
+    private final FileBytes file;
     private final PdfNames names = new PdfNames();
     private long inflated;
 
-    PdfFile(Bytes file) {
+    PdfFile(FileBytes file) {
         this.file = file;
     }
 
-    static boolean begins(Bytes file) {
+    static boolean begins(FileBytes file) {
         return file.word(0, HEADER.length()).equals(HEADER)
                 && (file.at(HEADER.length()) == '1' || file.at(HEADER.length()) == '2')
                 && file.at(HEADER.length() + 1) == '.';
     }
 
-    Optional<Fault> fault() {
+    Optional<FileFault> fault() {
         long end = white(file.length() - 1);
         if (!word(end, END).equals(END) || file.length() - end > WHITE_BYTES_MAX) {
-            return Optional.of(hasEnded() ? Fault.TRAILING : Fault.CUT_OFF);
+            return Optional.of(hasEnded() ? FileFault.TRAILING : FileFault.CUT_OFF);
         } else if (!isTableWhereItSays(end - END.length())) {
             // a linearized document also has a marker near its beginning, without a cross-reference table before it
-            return Optional.of(Fault.CUT_OFF);
+            return Optional.of(FileFault.CUT_OFF);
         }
         return read();
     }
@@ -91,14 +91,14 @@ final class PdfFile {
     }
 
     /** Reads the whole file; object streams are read where they occur. */
-    private Optional<Fault> read() {
-        Optional<Fault> unreadable = Optional.empty();
+    private Optional<FileFault> read() {
+        Optional<FileFault> unreadable = Optional.empty();
         for (long place = 0; place < file.length() && names.fault().isEmpty(); place++) {
             int one = file.at(place);
             names.read(one);
             if (one == 'm' && names.isObjectStream() && isDataBehind(place)) {
-                Optional<Fault> fault = inflate(dataAfter(place));
-                if (fault.isPresent() && fault.get() != Fault.DAMAGED) {
+                Optional<FileFault> fault = inflate(dataAfter(place));
+                if (fault.isPresent() && fault.get() != FileFault.DAMAGED) {
                     return fault;
                 }
                 unreadable = fault.isPresent() ? fault : unreadable;
@@ -121,7 +121,7 @@ final class PdfFile {
         return file.at(place + 1) == '\r' && file.at(place + 2) == '\n' ? place + 3 : place + 2;
     }
 
-    private Optional<Fault> inflate(long from) {
+    private Optional<FileFault> inflate(long from) {
         Inflater inflater = new Inflater();
         byte[] in = new byte[CHUNK_BYTES];
         byte[] out = new byte[CHUNK_BYTES];
@@ -135,7 +135,7 @@ final class PdfFile {
                 }
                 inflated += count;
                 if (inflated > INFLATED_BYTES_MAX || inflater.needsDictionary()) {
-                    return Optional.of(Fault.DAMAGED);
+                    return Optional.of(FileFault.DAMAGED);
                 }
                 if (count == 0 && inflater.needsInput()) {
                     int given = 0;
@@ -143,7 +143,7 @@ final class PdfFile {
                         in[given++] = (byte) file.at(place++);
                     }
                     if (given == 0) {
-                        return Optional.of(Fault.DAMAGED);
+                        return Optional.of(FileFault.DAMAGED);
                     }
                     inflater.setInput(in, 0, given);
                 }
@@ -151,7 +151,7 @@ final class PdfFile {
             inside.read(' ');
             return inside.fault();
         } catch (DataFormatException otherwisePacked) {
-            return Optional.of(Fault.DAMAGED);
+            return Optional.of(FileFault.DAMAGED);
         } finally {
             inflater.end();
         }

@@ -27,7 +27,7 @@ final class WebmFile {
     private static final int SIZE_BYTES_MAX = 8;
     private static final int HEADER_BYTES_MAX = 1_024;
 
-    private final Bytes file;
+    private final FileBytes file;
     private boolean video;
     private boolean cluster;
 
@@ -43,11 +43,11 @@ final class WebmFile {
         }
     }
 
-    WebmFile(Bytes file) {
+    WebmFile(FileBytes file) {
         this.file = file;
     }
 
-    static boolean begins(Bytes file) {
+    static boolean begins(FileBytes file) {
         WebmFile webm = new WebmFile(file);
         Element header = webm.element(0);
         if (header.id() != HEADER || header.isOpen() || header.end() > HEADER_BYTES_MAX) {
@@ -68,28 +68,29 @@ final class WebmFile {
         return false;
     }
 
-    Optional<Fault> fault() {
+    Optional<FileFault> fault() {
         long begin = element(0).end();
         Element segment = element(begin);
         if (segment.id() != SEGMENT) {
-            return Optional.of(begin + ID_BYTES_MAX + SIZE_BYTES_MAX > file.length() ? Fault.CUT_OFF : Fault.DAMAGED);
+            return Optional.of(
+                    begin + ID_BYTES_MAX + SIZE_BYTES_MAX > file.length() ? FileFault.CUT_OFF : FileFault.DAMAGED);
         } else if (segment.end() > file.length()) {
-            return Optional.of(Fault.CUT_OFF);
+            return Optional.of(FileFault.CUT_OFF);
         } else if (!segment.isOpen() && segment.end() < file.length()) {
-            return Optional.of(Fault.TRAILING);
+            return Optional.of(FileFault.TRAILING);
         }
         return inSegment(segment.content());
     }
 
-    private Optional<Fault> inSegment(long from) {
+    private Optional<FileFault> inSegment(long from) {
         for (long place = from; place < file.length(); ) {
             Element one = element(place);
-            Optional<Fault> fault = wrong(one, place);
+            Optional<FileFault> fault = wrong(one, place);
             if (fault.isPresent()) {
                 return fault;
             }
             if (one.isOpen() && one.id() != CLUSTER) {
-                return Optional.of(Fault.DAMAGED);
+                return Optional.of(FileFault.DAMAGED);
             }
             cluster |= one.id() == CLUSTER;
             if (one.id() == TRACKS) {
@@ -98,18 +99,18 @@ final class WebmFile {
             place = one.isOpen() ? endOfOpenCluster(one.content()) : one.end();
         }
         if (!cluster) {
-            return Optional.of(Fault.CUT_OFF);
+            return Optional.of(FileFault.CUT_OFF);
         }
-        return video ? Optional.empty() : Optional.of(Fault.UNKNOWN);
+        return video ? Optional.empty() : Optional.of(FileFault.UNKNOWN);
     }
 
-    private Optional<Fault> wrong(Element one, long place) {
+    private Optional<FileFault> wrong(Element one, long place) {
         boolean known = IN_SEGMENT.contains(one.id()) || IN_CLUSTER.contains(one.id());
         boolean beyond = known && one.end() > file.length();
         if (beyond || one.id() == 0 && file.length() - place < ID_BYTES_MAX + SIZE_BYTES_MAX) {
-            return Optional.of(Fault.CUT_OFF);
+            return Optional.of(FileFault.CUT_OFF);
         }
-        return IN_SEGMENT.contains(one.id()) ? Optional.empty() : Optional.of(Fault.TRAILING);
+        return IN_SEGMENT.contains(one.id()) ? Optional.empty() : Optional.of(FileFault.TRAILING);
     }
 
     /** The place of the first element that cannot be in a cluster, or that is cut off; {@link #inSegment} then checks it. */

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement.command;
 
-/** A step with goods that a user asks for; {@code RecordingMovements} checks and records it. */
+/** A step with goods that a user asks for; {@code MovementService} checks and records it. */
 public sealed interface MovementCommand
         permits ReleaseGoods,
                 ReleaseRange,

@@ -1,11 +1,11 @@
 package com.jitrace.app.goods.movement.rule;
 
-import com.jitrace.app.goods.movement.FreshReads;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.movement.StaleRefusalChecker;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.organisation.partner.Partnerships;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -19,16 +19,20 @@ import java.util.List;
 @ApplicationScoped
 class AddresseeRule implements MovementRule {
 
-    private final FreshReads reads;
+    private final StaleRefusalChecker staleRefusalChecker;
     private final ReadModelQueries readModelQueries;
-    private final Partnerships partnerships;
+    private final PartnershipService partnershipService;
     private final Clock clock;
 
     @Inject
-    AddresseeRule(FreshReads reads, ReadModelQueries readModelQueries, Partnerships partnerships, Clock clock) {
-        this.reads = reads;
+    AddresseeRule(
+            StaleRefusalChecker staleRefusalChecker,
+            ReadModelQueries readModelQueries,
+            PartnershipService partnershipService,
+            Clock clock) {
+        this.staleRefusalChecker = staleRefusalChecker;
         this.readModelQueries = readModelQueries;
-        this.partnerships = partnerships;
+        this.partnershipService = partnershipService;
         this.clock = clock;
     }
 
@@ -41,13 +45,13 @@ class AddresseeRule implements MovementRule {
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
         String to = movement.addressee();
         List<Refusal> refused = List.of(new Refusal("", "partners.may-not-receive"));
-        if (partnerships.states(List.of(to)).apply(to) == PartnershipState.ENDED) {
+        if (partnershipService.states(List.of(to)).apply(to) == PartnershipState.ENDED) {
             return refused;
         }
         return movement.shares().stream()
                 .map(share -> share.party().tenant())
                 .distinct()
-                .flatMap(brand -> reads
+                .flatMap(brand -> staleRefusalChecker
                         .confirmed(
                                 brand,
                                 () -> mayReceive(readModelQueries.authorisationsOf(to)) ? List.<Refusal>of() : refused)

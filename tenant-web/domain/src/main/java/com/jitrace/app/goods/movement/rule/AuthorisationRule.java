@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement.rule;
 
-import com.jitrace.app.goods.movement.FreshReads;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.movement.StaleRefusalChecker;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.recording.AuthorisationChoice;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -14,12 +14,12 @@ import java.util.List;
 /** A partner needs an authorisation that covers act, products and region. */
 @ApplicationScoped
 class AuthorisationRule implements MovementRule {
-    private final FreshReads reads;
+    private final StaleRefusalChecker staleRefusalChecker;
     private final AuthorisationChoice authorisations;
 
     @Inject
-    AuthorisationRule(FreshReads reads, AuthorisationChoice authorisations) {
-        this.reads = reads;
+    AuthorisationRule(StaleRefusalChecker staleRefusalChecker, AuthorisationChoice authorisations) {
+        this.staleRefusalChecker = staleRefusalChecker;
         this.authorisations = authorisations;
     }
 
@@ -35,7 +35,7 @@ class AuthorisationRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        return reads.confirmed(
+        return staleRefusalChecker.confirmed(
                 self,
                 () -> movement.shares().stream()
                         .flatMap(share -> authorisations.refusal(movement.act(), movement.where(), share).stream())

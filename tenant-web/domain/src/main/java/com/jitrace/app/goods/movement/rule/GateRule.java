@@ -3,8 +3,8 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.recording.GatedParts;
-import com.jitrace.app.goods.recording.Recording;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.Act;
@@ -16,12 +16,12 @@ import java.util.List;
 @ApplicationScoped
 class GateRule implements MovementRule {
     private final Databases databases;
-    private final Recording recording;
+    private final EventRecorder eventRecorder;
 
     @Inject
-    GateRule(Databases databases, Recording recording) {
+    GateRule(Databases databases, EventRecorder eventRecorder) {
         this.databases = databases;
-        this.recording = recording;
+        this.eventRecorder = eventRecorder;
     }
 
     @Override
@@ -36,7 +36,7 @@ class GateRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        boolean gated = databases.inTransaction(self, () -> recording.isForGate(movement.act(), movement.shares()));
+        boolean gated = databases.inTransaction(self, () -> eventRecorder.isForGate(movement.act(), movement.shares()));
         return gated ? List.of(new Refusal("", GatedParts.ONLY_AT_GATE)) : List.of();
     }
 }

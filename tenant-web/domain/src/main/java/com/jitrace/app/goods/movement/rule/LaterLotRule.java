@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement.rule;
 
-import com.jitrace.app.goods.movement.FreshReads;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.movement.StaleRefusalChecker;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 /** A lot is named later only for items that are released, and that would not leave a recalled lot by it. */
 @ApplicationScoped
 class LaterLotRule implements MovementRule {
-    private final FreshReads reads;
+    private final StaleRefusalChecker staleRefusalChecker;
     private final ShareRunQueries shareRunQueries;
 
     @Inject
-    LaterLotRule(FreshReads reads, ShareRunQueries shareRunQueries) {
-        this.reads = reads;
+    LaterLotRule(StaleRefusalChecker staleRefusalChecker, ShareRunQueries shareRunQueries) {
+        this.staleRefusalChecker = staleRefusalChecker;
         this.shareRunQueries = shareRunQueries;
     }
 
@@ -33,7 +33,7 @@ class LaterLotRule implements MovementRule {
 
     @Override
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
-        return BlockedGoods.refusals(reads.confirmed(
+        return BlockedGoods.refusals(staleRefusalChecker.confirmed(
                 self,
                 () -> Stream.concat(
                                 blocked(BlockReason.NOT_RELEASED, shareRunQueries.notReleased(movement.shares())),

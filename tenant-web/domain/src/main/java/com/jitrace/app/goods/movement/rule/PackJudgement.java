@@ -2,16 +2,16 @@ package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.extension.FieldSet;
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.extension.PackCalls;
+import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.extension.PackChoice;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.extension.PackItem;
 import com.jitrace.app.extension.ReleaseRules;
-import com.jitrace.app.goods.context.ItemContexts;
+import com.jitrace.app.goods.context.ItemContextFactory;
 import com.jitrace.app.goods.context.ItemGroup;
 import com.jitrace.app.goods.movement.Movement;
-import com.jitrace.app.goods.movement.Ruling;
+import com.jitrace.app.goods.movement.MovementRuling;
 import com.jitrace.app.goods.movement.StepInput;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
@@ -22,7 +22,7 @@ import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ProcessStep;
@@ -46,27 +46,27 @@ final class PackJudgement {
 
     private final Movement movement;
     private final StepInput input;
-    private final PackCalls calls;
+    private final PackCaller packCaller;
     private final Predicate<String> isGuessable;
     private final Set<Refusal> refusals = new LinkedHashSet<>();
-    private final List<Ruling.Remark> remarks = new ArrayList<>();
+    private final List<MovementRuling.Remark> remarks = new ArrayList<>();
     private final Map<OrganisationId, Map<String, String>> values = new HashMap<>();
     private final Set<String> takenNames = new HashSet<>();
     private final Map<List<Object>, List<PackFinding>> answers = new HashMap<>();
 
     /** @param isGuessable of a batch */
-    PackJudgement(Movement movement, PackCalls calls, Predicate<String> isGuessable) {
+    PackJudgement(Movement movement, PackCaller packCaller, Predicate<String> isGuessable) {
         this.movement = movement;
         this.input = movement.input();
-        this.calls = calls;
+        this.packCaller = packCaller;
         this.isGuessable = isGuessable;
     }
 
     void refuseFor(PackChoice missing) {
-        refuse(Translated.of(PackCalls.NOT_CHECKED, missing.pack()));
+        refuse(BilingualText.of(PackCaller.NOT_CHECKED, missing.pack()));
     }
 
-    void add(BrandShare share, PlannedGoods.Found goods) {
+    void add(BrandShare share, PlannedGoodsReader.Found goods) {
         if (isBusinessStep() && !mayRecord(share, goods.groups())) {
             return;
         }
@@ -86,23 +86,23 @@ final class PackJudgement {
                                 .withArguments(stop.text())));
                 answer.stream()
                         .filter(finding -> !finding.stops())
-                        .forEach(finding -> remarks.add(new Ruling.Remark(finding, items(group))));
+                        .forEach(finding -> remarks.add(new MovementRuling.Remark(finding, items(group))));
             }
         }
     }
 
-    Ruling ruling() {
+    MovementRuling ruling() {
         if (refusals.isEmpty()) {
             new TreeMap<>(input.values()).forEach((name, value) -> {
                 if (!value.isBlank() && !takenNames.contains(name)) {
-                    refuse(Translated.of("packs.unknown-field", name));
+                    refuse(BilingualText.of("packs.unknown-field", name));
                 }
             });
         }
         if (input.values().values().stream().mapToLong(String::length).sum() > VALUE_CHARACTERS_MAX) {
-            refuse(Translated.of("packs.values-too-long", VALUE_CHARACTERS_MAX));
+            refuse(BilingualText.of("packs.values-too-long", VALUE_CHARACTERS_MAX));
         }
-        return new Ruling(
+        return new MovementRuling(
                 List.copyOf(refusals),
                 remarks,
                 values.entrySet().stream()
@@ -161,7 +161,7 @@ final class PackJudgement {
 
     /** The rule for custody has refused goods that are not released or received, unless that step is pending. */
     private static boolean isHeld(BrandShare share, ItemState state) {
-        return switch (ItemContexts.status(state.status())) {
+        return switch (ItemContextFactory.status(state.status())) {
             case ISSUED -> share.own();
             case RELEASED ->
                 share.party().id().equals(state.addressee().isEmpty() ? state.custodian() : state.addressee());
@@ -188,7 +188,7 @@ final class PackJudgement {
         boolean hasForm = !item.pack().isOwn() || movement.procedure() == Movement.Procedure.PLAIN;
         FieldSet fields = item.enabled().inputs().stepFields(hasForm ? step(brand) : "");
         Map<String, String> typed = typed(fields, brand);
-        Map<String, Translated> faults = fields.faults(typed);
+        Map<String, BilingualText> faults = fields.faults(typed);
         if (!faults.isEmpty()) {
             faults.values().forEach(this::refuse);
             return List.of();
@@ -207,8 +207,8 @@ final class PackJudgement {
         item.enabled().own().filter(own -> hasForm).ifPresent(own -> keep(brand, own.result(step, item.context())));
         // only a gate can send back what it has not let in
         List<PackFinding> findings = movement.act() == Act.RECEIVE && movement.procedure() != Movement.Procedure.GATE
-                ? calls.checkStep(item, step)
-                : calls.checkStepAndRelease(item, step);
+                ? packCaller.checkStep(item, step)
+                : packCaller.checkStepAndRelease(item, step);
         return hasForm
                         && item.enabled()
                                 .own()
@@ -260,7 +260,7 @@ final class PackJudgement {
         return NamedGoods.items(group.ref(), group.run().first(), group.run().last());
     }
 
-    private void refuse(Translated words) {
+    private void refuse(BilingualText words) {
         refusals.add(new Refusal("", "packs.said").withArguments(words));
     }
 }

@@ -1,14 +1,14 @@
 package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.extension.BrandPacks;
-import com.jitrace.app.extension.EnabledPacks;
+import com.jitrace.app.extension.EnabledPackCache;
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.extension.PackCalls;
+import com.jitrace.app.extension.PackCaller;
 import com.jitrace.app.extension.PackChoice;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
-import com.jitrace.app.goods.movement.Ruling;
+import com.jitrace.app.goods.movement.MovementRuling;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -26,17 +26,21 @@ class PackRule implements MovementRule {
     private static final Set<Movement.Procedure> NOT_ASKED =
             EnumSet.of(Movement.Procedure.CORRECTION, Movement.Procedure.SETTLEMENT, Movement.Procedure.BRAND_ORDER);
 
-    private final PlannedGoods goods;
-    private final EnabledPacks packs;
-    private final PackCalls calls;
+    private final PlannedGoodsReader plannedGoodsReader;
+    private final EnabledPackCache enabledPackCache;
+    private final PackCaller packCaller;
     private final CodeLookup codeLookup;
 
     @Inject
-    PackRule(PlannedGoods goods, EnabledPacks packs, PackCalls calls, CodeLookup codeLookup) {
+    PackRule(
+            PlannedGoodsReader plannedGoodsReader,
+            EnabledPackCache enabledPackCache,
+            PackCaller packCaller,
+            CodeLookup codeLookup) {
         this.codeLookup = codeLookup;
-        this.goods = goods;
-        this.packs = packs;
-        this.calls = calls;
+        this.plannedGoodsReader = plannedGoodsReader;
+        this.enabledPackCache = enabledPackCache;
+        this.packCaller = packCaller;
     }
 
     @Override
@@ -51,7 +55,8 @@ class PackRule implements MovementRule {
 
     @Override
     public boolean seesEachRequestAlone(Set<OrganisationId> brands) {
-        return brands.stream().anyMatch(brand -> !packs.of(brand).enabled().isEmpty());
+        return brands.stream()
+                .anyMatch(brand -> !enabledPackCache.of(brand).enabled().isEmpty());
     }
 
     @Override
@@ -60,17 +65,17 @@ class PackRule implements MovementRule {
     }
 
     @Override
-    public Ruling judge(OrganisationId self, Movement movement) {
-        PackJudgement judgement = new PackJudgement(movement, calls, codeLookup::isGuessable);
+    public MovementRuling judge(OrganisationId self, Movement movement) {
+        PackJudgement judgement = new PackJudgement(movement, packCaller, codeLookup::isGuessable);
         for (BrandShare share : movement.shares()) {
-            BrandPacks brand = packs.of(share.party().tenant());
+            BrandPacks brand = enabledPackCache.of(share.party().tenant());
             brand.missing().stream().filter(PackChoice::stopOnFailure).forEach(judgement::refuseFor);
             Optional<OwnRules> own = Optional.of(brand.own()).filter(rules -> areAsked(rules, movement));
             judgement.add(
                     share,
                     brand.enabled().isEmpty() && own.isEmpty()
-                            ? PlannedGoods.Found.NONE
-                            : goods.of(self, movement, share, own));
+                            ? PlannedGoodsReader.Found.NONE
+                            : plannedGoodsReader.of(self, movement, share, own));
         }
         return judgement.ruling();
     }

@@ -8,10 +8,10 @@ import com.jitrace.app.goods.expected.ItemMap;
 import com.jitrace.app.goods.selection.BrandShare;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.sync.document.OpeningRepository;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.StepDocument;
 import com.jitrace.app.sync.outbox.Outbox;
-import com.jitrace.app.sync.projection.AwaitingProjection;
+import com.jitrace.app.sync.projection.ProjectionWaiter;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Building;
@@ -44,21 +44,21 @@ class PendingStepQueries {
     private final Databases databases;
     private final Outbox outbox;
     private final ExpectedGoodsReader expected;
-    private final AwaitingProjection projection;
-    private final OpeningRepository openingRepository;
+    private final ProjectionWaiter projectionWaiter;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
 
     @Inject
     PendingStepQueries(
             Databases databases,
             Outbox outbox,
             ExpectedGoodsReader expected,
-            AwaitingProjection projection,
-            OpeningRepository openingRepository) {
+            ProjectionWaiter projectionWaiter,
+            CommitmentOpeningRepository commitmentOpeningRepository) {
         this.databases = databases;
         this.outbox = outbox;
         this.expected = expected;
-        this.projection = projection;
-        this.openingRepository = openingRepository;
+        this.projectionWaiter = projectionWaiter;
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
     }
 
     /** The steps of each item, oldest first. Read the final steps afterwards: one that becomes final meanwhile then counts twice, which does no harm. */
@@ -75,7 +75,7 @@ class PendingStepQueries {
                             event instanceof Observe || event instanceof Building || rules.looksBackAt(event.type()))
                     .toList();
             Map<String, StepDocument> documents = new HashMap<>();
-            openingRepository
+            commitmentOpeningRepository
                     .findAll(relevant.stream()
                             .flatMap(event -> event.details().doc().stream())
                             .distinct()
@@ -104,7 +104,7 @@ class PendingStepQueries {
         });
         if (!share.own()) {
             // a step can be final in the partner's database before the brand's has it
-            projection.await(share.party().tenant());
+            projectionWaiter.await(share.party().tenant());
         }
         return steps;
     }

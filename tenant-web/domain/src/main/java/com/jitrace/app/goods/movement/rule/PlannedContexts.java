@@ -2,7 +2,7 @@ package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackItem;
-import com.jitrace.app.goods.context.ItemContexts;
+import com.jitrace.app.goods.context.ItemContextFactory;
 import com.jitrace.app.goods.context.ItemGroup;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.movement.EarlierSteps;
@@ -71,7 +71,7 @@ record PlannedContexts(StepInput input, String author, String brandParty) {
                                 lot.expires().or(days::expires),
                                 lot.bestBefore().or(days::bestBefore),
                                 lot.values())),
-                ItemContexts.status(state.status()),
+                ItemContextFactory.status(state.status()),
                 known.flags(),
                 steps.subList(Math.max(0, steps.size() - item.pack().stepsMax()), steps.size()),
                 known.passport(),

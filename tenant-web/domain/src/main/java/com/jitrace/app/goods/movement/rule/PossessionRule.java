@@ -1,9 +1,9 @@
 package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.movement.FreshReads;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.movement.StaleRefusalChecker;
 import com.jitrace.app.goods.outcome.BlockReason;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
@@ -29,14 +29,15 @@ import java.util.stream.Collectors;
  */
 @ApplicationScoped
 class PossessionRule implements MovementRule {
-    private final FreshReads reads;
+    private final StaleRefusalChecker staleRefusalChecker;
     private final CodeLookup codeLookup;
     private final RunTableRepository runTableRepository;
 
     @Inject
-    PossessionRule(FreshReads reads, CodeLookup codeLookup, RunTableRepository runTableRepository) {
+    PossessionRule(
+            StaleRefusalChecker staleRefusalChecker, CodeLookup codeLookup, RunTableRepository runTableRepository) {
         this.codeLookup = codeLookup;
-        this.reads = reads;
+        this.staleRefusalChecker = staleRefusalChecker;
         this.runTableRepository = runTableRepository;
     }
 
@@ -65,8 +66,8 @@ class PossessionRule implements MovementRule {
                             .filter(some -> guessable.contains(some.ref()))
                             .toList()));
             if (!byNumbers.isEmpty()) {
-                blocked.addAll(
-                        reads.confirmed(self, () -> ofOthers(share.party().id(), byNumbers, guessable)));
+                blocked.addAll(staleRefusalChecker.confirmed(
+                        self, () -> ofOthers(share.party().id(), byNumbers, guessable)));
             }
         }
         return BlockedGoods.refusals(blocked);

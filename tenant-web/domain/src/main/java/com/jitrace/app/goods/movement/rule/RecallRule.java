@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.movement.rule;
 
-import com.jitrace.app.goods.custody.RecalledGoods;
+import com.jitrace.app.goods.custody.RecalledGoodsService;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.BlockReason;
@@ -11,7 +11,7 @@ import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.Projector;
-import com.jitrace.app.sync.readmodel.KnownRecalls;
+import com.jitrace.app.sync.readmodel.RecallCache;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.entry.BatchItems;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,25 +23,25 @@ import java.util.stream.Stream;
 /** Recalled goods cannot be sold, and are shipped only back: to their brand, their maker, a party that had them before, or another site of their holder. */
 @ApplicationScoped
 class RecallRule implements MovementRule {
-    private final RecalledGoods recalled;
+    private final RecalledGoodsService recalledGoodsService;
     private final Projector projector;
     private final SelectionResolver resolver;
     private final Databases databases;
-    private final KnownRecalls known;
+    private final RecallCache recallCache;
     private final MovementRuleQueries movementRuleQueries;
 
     @Inject
     RecallRule(
-            RecalledGoods recalled,
+            RecalledGoodsService recalledGoodsService,
             Projector projector,
             SelectionResolver resolver,
             Databases databases,
-            KnownRecalls known,
+            RecallCache recallCache,
             MovementRuleQueries movementRuleQueries) {
-        this.known = known;
+        this.recallCache = recallCache;
         this.resolver = resolver;
         this.databases = databases;
-        this.recalled = recalled;
+        this.recalledGoodsService = recalledGoodsService;
         this.projector = projector;
         this.movementRuleQueries = movementRuleQueries;
     }
@@ -70,7 +70,7 @@ class RecallRule implements MovementRule {
         return movement.shares().stream()
                 .filter(this::mayBeRecalled)
                 .flatMap(share -> movement.act() == Act.SELL
-                        ? recalled.among(self, share).stream()
+                        ? recalledGoodsService.among(self, share).stream()
                         : goingOn(self, share, movement.addressee()))
                 .toList();
     }
@@ -78,7 +78,7 @@ class RecallRule implements MovementRule {
     private boolean mayBeRecalled(BrandShare share) {
         return databases.readOnly(
                 share.party().tenant(),
-                () -> known.anyInForce(
+                () -> recallCache.anyInForce(
                         share.products(),
                         share.items().stream().map(BatchItems::batch).collect(Collectors.toSet())));
     }
@@ -88,7 +88,7 @@ class RecallRule implements MovementRule {
             return Stream.empty();
         }
         return resolver.opened(self, share).stream()
-                .flatMap(items -> recalled.among(self, items).stream())
+                .flatMap(items -> recalledGoodsService.among(self, items).stream())
                 .filter(one -> !databases.inTransaction(
                         share.party().tenant(),
                         () -> movementRuleQueries.isBack(

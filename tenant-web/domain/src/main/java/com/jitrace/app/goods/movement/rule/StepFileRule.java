@@ -1,14 +1,14 @@
 package com.jitrace.app.goods.movement.rule;
 
-import com.jitrace.app.extension.EnabledPacks;
+import com.jitrace.app.extension.EnabledPackCache;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackField;
-import com.jitrace.app.goods.media.ProductFiles;
+import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.text.Translated;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.chain.entry.Act;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,13 +22,13 @@ import java.util.TreeMap;
 /** Refuses a step that names a file which its author has not uploaded. A value that is no hash is refused by its field. */
 @ApplicationScoped
 class StepFileRule implements MovementRule {
-    private final EnabledPacks packs;
-    private final ProductFiles files;
+    private final EnabledPackCache enabledPackCache;
+    private final MediaFileFinder mediaFileFinder;
 
     @Inject
-    StepFileRule(EnabledPacks packs, ProductFiles files) {
-        this.packs = packs;
-        this.files = files;
+    StepFileRule(EnabledPackCache enabledPackCache, MediaFileFinder mediaFileFinder) {
+        this.enabledPackCache = enabledPackCache;
+        this.mediaFileFinder = mediaFileFinder;
     }
 
     /** Only this stage is told the values. */
@@ -54,7 +54,7 @@ class StepFileRule implements MovementRule {
                 .forEach((name, value) -> fileField(movement, name)
                         .filter(field -> Hash.isHex(value.strip()) && !isUploaded(self, value.strip()))
                         .ifPresent(field -> refusals.add(new Refusal("", "packs.file-missing")
-                                .withArguments(Translated.by(language -> field.label(language.locale()))))));
+                                .withArguments(BilingualText.by(language -> field.label(language.locale()))))));
         return refusals;
     }
 
@@ -62,12 +62,15 @@ class StepFileRule implements MovementRule {
         return movement.shares().stream()
                 .map(share -> share.party().tenant())
                 .distinct()
-                .flatMap(brand -> packs.of(brand).field(OwnRules.untagged(name, brand)).stream())
+                .flatMap(brand -> enabledPackCache.of(brand).field(OwnRules.untagged(name, brand)).stream())
                 .filter(PackField::isFile)
                 .findFirst();
     }
 
     private boolean isUploaded(OrganisationId self, String hash) {
-        return files.find(self, hash).filter(file -> !file.kind().isVideo()).isPresent();
+        return mediaFileFinder
+                .find(self, hash)
+                .filter(file -> !file.kind().isVideo())
+                .isPresent();
     }
 }

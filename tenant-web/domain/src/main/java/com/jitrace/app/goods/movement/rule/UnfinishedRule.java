@@ -1,8 +1,8 @@
 package com.jitrace.app.goods.movement.rule;
 
-import com.jitrace.app.goods.movement.FreshReads;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
+import com.jitrace.app.goods.movement.StaleRefusalChecker;
 import com.jitrace.app.goods.outcome.BlockedGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
 import com.jitrace.app.goods.outcome.Refusal;
@@ -21,12 +21,12 @@ import java.util.TreeMap;
 /** Keeps a brand's unfinished items from being shipped or sold, loose or packed. */
 @ApplicationScoped
 class UnfinishedRule implements MovementRule {
-    private final FreshReads reads;
+    private final StaleRefusalChecker staleRefusalChecker;
     private final UnfinishedGoods unfinished;
 
     @Inject
-    UnfinishedRule(FreshReads reads, UnfinishedGoods unfinished) {
-        this.reads = reads;
+    UnfinishedRule(StaleRefusalChecker staleRefusalChecker, UnfinishedGoods unfinished) {
+        this.staleRefusalChecker = staleRefusalChecker;
         this.unfinished = unfinished;
     }
 
@@ -46,7 +46,7 @@ class UnfinishedRule implements MovementRule {
         if (movement.shares().stream().noneMatch(BrandShare::own)) {
             return List.of();
         }
-        return BlockedGoods.refusals(reads.confirmed(self, () -> among(movement)));
+        return BlockedGoods.refusals(staleRefusalChecker.confirmed(self, () -> among(movement)));
     }
 
     private List<BlockedGoods> among(Movement movement) {

@@ -7,7 +7,7 @@
  *
  * <p>Commands, files, EPCIS events and connectors all become a list of {@code Step} values: an {@code Action}, goods,
  * place, time, the values for packs, and the source row. A command such as {@code ShipGoods} is usually a list of one.
- * {@code RecordingMovements.check} returns the refusals and findings of each row, and {@code record} writes the
+ * {@code MovementService.check} returns the refusals and findings of each row, and {@code record} writes the
  * accepted steps in one transaction.
  *
  * <ol>
@@ -26,7 +26,7 @@
  * with their steps one by one, and the benchmark {@code LongListsIT} times 100,000 sales.
  *
  * <p>Sales of up to 20 items, by code or by number, that reach an organisation at the same time become one list
- * ({@code SimultaneousSales}). They share its two queries and one transaction, which also stores their idempotency
+ * ({@code SaleBatcher}). They share its two queries and one transaction, which also stores their idempotency
  * keys and answers. A list begins when the one before it ends, or after 100 ms. One of several sales waits for further
  * ones while they come within 5 ms, up to eight; a sale that meets no other does not wait. Each keeps its own record,
  * and packs see each alone. A refused sale is checked again alone.
@@ -36,7 +36,7 @@
  *
  * <p>A shipment to another brand becomes an {@code Action.Supply}, which sells the goods. {@code supply.link} then
  * issues, registers and ships their stand-ins in repeatable stages, and {@code goods.supplied} keeps the pairs at the
- * maker, where {@code PassingWarnings} follows them.
+ * maker, where {@code SupplyWarningListener} follows them.
  *
  * <p>Counted receipts, settlements, corrections, gates and assembly are not steps. They run the same rules before
  * their transaction, but check authorisation and custody in their own way.

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.serial.store;
 
-import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.SerialRow;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
@@ -17,7 +17,7 @@ import org.hibernate.Session;
 /** The adoptions of a brand with their blocks and trees, in the caller's transaction. */
 @Dependent
 public class SerialAdoptionRepository {
-    public static final QueryCache.Query<Optional<Adoption>> WEAKEST = new QueryCache.Query<>("serial_adoption");
+    public static final QueryCache.Query<Optional<SerialAdoption>> WEAKEST = new QueryCache.Query<>("serial_adoption");
 
     private final Session session;
 
@@ -26,7 +26,7 @@ public class SerialAdoptionRepository {
         this.session = session;
     }
 
-    public void add(Adoption one) {
+    public void add(SerialAdoption one) {
         Sql.of(
                         "INSERT INTO serial_adoption (ref, anchor, product_id, gtin, with_gtin, guessable, party, count, state, created_at) VALUES (?)",
                         List.of(
@@ -43,12 +43,12 @@ public class SerialAdoptionRepository {
                 .execute(session);
     }
 
-    public Optional<Adoption> find(String ref) {
+    public Optional<SerialAdoption> find(String ref) {
         return where(Sql.of("ref = ?", ref)).stream().findFirst();
     }
 
-    public List<Adoption> where(Sql rest) {
-        return Sql.of("SELECT * FROM serial_adoption WHERE ?", rest).list(session, Adoption.class);
+    public List<SerialAdoption> where(Sql rest) {
+        return Sql.of("SELECT * FROM serial_adoption WHERE ?", rest).list(session, SerialAdoption.class);
     }
 
     /** The number of a product's serials that partners have brought. */
@@ -61,7 +61,7 @@ public class SerialAdoptionRepository {
     }
 
     /** The oldest that was given up, or else the oldest whose upload has not ended. */
-    public Optional<Adoption> nextToForget() {
+    public Optional<SerialAdoption> nextToForget() {
         return where(Sql.of("state IN ('GIVEN_UP', 'UPLOADING') ORDER BY state, created_at LIMIT 1")).stream()
                 .findFirst();
     }
@@ -118,7 +118,7 @@ public class SerialAdoptionRepository {
 
     /** False if none meets the condition. */
     private boolean giveUpWhere(Sql condition) {
-        List<Adoption> some = where(condition);
+        List<SerialAdoption> some = where(condition);
         some.forEach(one -> set(one.ref(), Sql.of("state = 'GIVEN_UP'")));
         return !some.isEmpty();
     }
@@ -128,7 +128,7 @@ public class SerialAdoptionRepository {
     }
 
     /** @param firstItem of the first serial; it begins a block */
-    public void addBlocks(SerialSecret secret, Adoption adoption, int firstItem, List<SerialRow> serials) {
+    public void addBlocks(SerialSecret secret, SerialAdoption adoption, int firstItem, List<SerialRow> serials) {
         List<List<Object>> rows = new ArrayList<>();
         for (int from = 0; from < serials.size(); from += SerialSecret.BLOCK_SERIALS) {
             int number = (firstItem + from) / SerialSecret.BLOCK_SERIALS;

@@ -1,12 +1,12 @@
 package com.jitrace.app.goods.serial.store;
 
-import com.jitrace.app.goods.serial.Adoption;
-import com.jitrace.app.goods.serial.Makers;
+import com.jitrace.app.goods.serial.AuthorisedMakers;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -33,13 +33,14 @@ import java.util.stream.Stream;
 /** Finds the items of adopted serials, as far as the reader may know them. */
 @ApplicationScoped
 public class SerialIndex {
-    private static final QueryCache.Query<Optional<Adoption>> ADOPTION = new QueryCache.Query<>("serial_adoption");
+    private static final QueryCache.Query<Optional<SerialAdoption>> ADOPTION =
+            new QueryCache.Query<>("serial_adoption");
 
     public record AdoptedItem(OrganisationId brand, String ref, int index) {}
 
     private final Databases databases;
-    private final Organisations organisations;
-    private final SerialTexts texts;
+    private final OrganisationDirectory organisationDirectory;
+    private final SerialTextReader serialTextReader;
     private final ReadModelQueries readModelQueries;
     private final QueryCache cache;
     private final Clock clock;
@@ -51,8 +52,8 @@ public class SerialIndex {
     @Inject
     SerialIndex(
             Databases databases,
-            Organisations organisations,
-            SerialTexts texts,
+            OrganisationDirectory organisationDirectory,
+            SerialTextReader serialTextReader,
             ReadModelQueries readModelQueries,
             QueryCache cache,
             Clock clock,
@@ -61,8 +62,8 @@ public class SerialIndex {
             SupplyLinkQueries supplyLinkQueries,
             RunTableRepository runTableRepository) {
         this.databases = databases;
-        this.organisations = organisations;
-        this.texts = texts;
+        this.organisationDirectory = organisationDirectory;
+        this.serialTextReader = serialTextReader;
         this.readModelQueries = readModelQueries;
         this.cache = cache;
         this.clock = clock;
@@ -73,22 +74,23 @@ public class SerialIndex {
     }
 
     /** Empty for a batch without serials; in a session on its brand's database. */
-    public Optional<Adoption> adoption(String ref) {
+    public Optional<SerialAdoption> adoption(String ref) {
         return cache.get(
                 ADOPTION,
                 List.of(ref),
-                () -> serialAdoptionRepository.find(ref).filter(one -> one.state() == Adoption.Stage.SENT));
+                () -> serialAdoptionRepository.find(ref).filter(one -> one.state() == SerialAdoption.Stage.SENT));
     }
 
     /** For anybody. The item's block is read along, because its verdict needs it next. */
     public Optional<AdoptedItem> findRandom(OrganisationId brand, PrintedSerial serial) {
         return databases.readOnly(
                 brand,
-                () -> texts.secret(brand)
+                () -> serialTextReader
+                        .secret(brand)
                         .flatMap(secret -> serialIndexRepository
                                 .findRandom(secret.hasher(), serial)
                                 .flatMap(found -> adoption(found.ref()).map(adoption -> {
-                                    texts.remember(
+                                    serialTextReader.remember(
                                             secret,
                                             adoption,
                                             found.index() / SerialSecret.BLOCK_SERIALS,
@@ -116,7 +118,7 @@ public class SerialIndex {
     private Map<PrintedSerial, List<AdoptedItem>> matches(OrganisationId self, Set<PrintedSerial> serials) {
         Map<PrintedSerial, List<AdoptedItem>> exact = new HashMap<>();
         for (Party party :
-                serials.isEmpty() ? List.<Party>of() : organisations.parties(self, PartyScope.NOT_DECLINED)) {
+                serials.isEmpty() ? List.<Party>of() : organisationDirectory.parties(self, PartyScope.NOT_DECLINED)) {
             for (SerialIndexRepository.Bound one : visible(party, serials)) {
                 AdoptedItem item = new AdoptedItem(party.tenant(), one.ref(), one.index());
                 exact.computeIfAbsent(one.serial(), first -> new ArrayList<>()).add(item);
@@ -158,7 +160,7 @@ public class SerialIndex {
         return preferring(
                 Stream.concat(alone.stream(), ofOtherBrands).toList(),
                 List.of(
-                        item -> organisations
+                        item -> organisationDirectory
                                 .findParty(self, item.brand(), PartyScope.ACTIVE)
                                 .isPresent(),
                         item -> isHeldBy(self, item),
@@ -183,11 +185,11 @@ public class SerialIndex {
         ItemState state = state(self, item);
         return state.status().equals(ItemState.RELEASED)
                 && state.addressee().isEmpty()
-                && organisations.partyIds(self).contains(state.custodian());
+                && organisationDirectory.partyIds(self).contains(state.custodian());
     }
 
     public boolean isComingTo(OrganisationId self, AdoptedItem item) {
-        return organisations
+        return organisationDirectory
                 .findParty(self, item.brand(), PartyScope.NOT_DECLINED)
                 .map(Party::id)
                 .equals(Optional.of(state(self, item).addressee()));
@@ -195,7 +197,7 @@ public class SerialIndex {
 
     /** Whether this organisation has supplied the item, and its maker has voided that. */
     public boolean isOfVoidedSupply(OrganisationId self, OrganisationId maker, String ref, int index) {
-        List<String> parties = organisations.partyIds(self);
+        List<String> parties = organisationDirectory.partyIds(self);
         return databases.readOnly(maker, () -> supplyLinkQueries.isVoided(parties, ref, index));
     }
 
@@ -209,7 +211,7 @@ public class SerialIndex {
                         brand,
                         () -> cache.get(
                                 SupplyLinkQueries.ANY, List.of(ref), () -> serialIndexRepository.hasSupplyLinks(ref)))
-                && organisations.parties(self, PartyScope.NOT_DECLINED).stream()
+                && organisationDirectory.parties(self, PartyScope.NOT_DECLINED).stream()
                         .anyMatch(party -> !party.tenant().equals(brand));
     }
 
@@ -219,7 +221,8 @@ public class SerialIndex {
         List<SerialIndexRepository.Bound> all = databases
                 .readOnly(
                         brand,
-                        () -> texts.secret(brand)
+                        () -> serialTextReader
+                                .secret(brand)
                                 .map(secret -> serialIndexRepository.find(secret, serials))
                                 .orElse(List.of()))
                 .stream()
@@ -238,7 +241,7 @@ public class SerialIndex {
         Set<SerialIndexRepository.Bound> toMake = hidden.isEmpty()
                 ? Set.of()
                 : databases.readOnly(brand, () -> {
-                    Makers makers = new Makers(readModelQueries.authorisations(), clock.millis());
+                    AuthorisedMakers makers = new AuthorisedMakers(readModelQueries.authorisations(), clock.millis());
                     return withStatus(
                             hidden.stream()
                                     .filter(one -> makers.makes(party.id(), one.productId()))

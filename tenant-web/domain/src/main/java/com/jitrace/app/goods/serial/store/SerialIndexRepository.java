@@ -1,7 +1,7 @@
 package com.jitrace.app.goods.serial.store;
 
-import com.jitrace.app.goods.serial.Adoption;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.supplied.SupplyLinkQueries;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -45,7 +45,7 @@ public class SerialIndexRepository {
     }
 
     /** Repeatable. It inserts in the order of the key, so that each page of the table is written once, and stops at the first duplicate. */
-    public Optional<Duplicate> add(Adoption adoption, List<IndexEntry> entries) {
+    public Optional<Duplicate> add(SerialAdoption adoption, List<IndexEntry> entries) {
         List<IndexEntry> sorted = entries.stream().sorted().toList();
         for (int at = 1; at < sorted.size(); at++) {
             if (sorted.get(at).hasHashOf(sorted.get(at - 1))) {
@@ -66,7 +66,7 @@ public class SerialIndexRepository {
         return Optional.empty();
     }
 
-    private void insert(String verb, Adoption adoption, List<IndexEntry> some) {
+    private void insert(String verb, SerialAdoption adoption, List<IndexEntry> some) {
         long gtin = scope(adoption.serial(""));
         Sql.of(
                         verb + " INTO serial_index (hash, gtin, ref, item_index) VALUES (?)"
@@ -77,7 +77,7 @@ public class SerialIndexRepository {
                 .execute(session);
     }
 
-    private Optional<Duplicate> takenByOthers(Adoption adoption, List<IndexEntry> some) {
+    private Optional<Duplicate> takenByOthers(SerialAdoption adoption, List<IndexEntry> some) {
         return Sql.of(
                         "SELECT i.hash FROM serial_index i STRAIGHT_JOIN serial_adoption a ON a.ref = i.ref WHERE i.hash IN (?) AND i.gtin = ? AND i.ref <> ? AND a.state <> 'GIVEN_UP' LIMIT 1 FOR UPDATE",
                         some.stream().map(IndexEntry::hash).toList(),

@@ -1,6 +1,6 @@
 package com.jitrace.app.goods.serial.store;
 
-import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.SerialRow;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,7 @@ public final class SerialSecret {
     }
 
     /** A row's number is written only where it does not follow the one before. */
-    public byte[] seal(Adoption adoption, int block, List<SerialRow> rows) {
+    public byte[] seal(SerialAdoption adoption, int block, List<SerialRow> rows) {
         StringBuilder lines = new StringBuilder();
         int expected = -1;
         for (SerialRow one : rows) {
@@ -50,7 +50,7 @@ public final class SerialSecret {
         return crypt(Cipher.ENCRYPT_MODE, adoption, block, lines.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    List<SerialRow> open(Adoption adoption, int block, byte[] sealed) {
+    List<SerialRow> open(SerialAdoption adoption, int block, byte[] sealed) {
         List<SerialRow> rows = new ArrayList<>();
         new String(crypt(Cipher.DECRYPT_MODE, adoption, block, sealed), StandardCharsets.UTF_8)
                 .lines()
@@ -64,12 +64,12 @@ public final class SerialSecret {
     }
 
     /** The salts of a block's items, one after the other: the key stream of a nonce that no text has. */
-    public byte[] salts(Adoption adoption, int block) {
+    public byte[] salts(SerialAdoption adoption, int block) {
         return crypt(Cipher.ENCRYPT_MODE, adoption, -1 - block, new byte[BLOCK_SERIALS * SALT_BYTES]);
     }
 
     /** Each adoption has a key of its own, and its blocks never change, so their numbers serve as nonces. */
-    private byte[] crypt(int mode, Adoption adoption, int nonce, byte[] input) {
+    private byte[] crypt(int mode, SerialAdoption adoption, int nonce, byte[] input) {
         try {
             Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
             cipher.init(

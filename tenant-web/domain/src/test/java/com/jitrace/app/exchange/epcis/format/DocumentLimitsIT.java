@@ -68,7 +68,7 @@ class DocumentLimitsIT {
                 try {
                     EpcisDocument.read(new SequenceInputStream(
                             new ByteArrayInputStream(document.start().getBytes(StandardCharsets.UTF_8)), rest));
-                } catch (EpcisProblem e) {
+                } catch (EpcisException e) {
                     System.out.println(
                             "refused after " + (System.nanoTime() - start) / 1_000_000 + " ms: " + e.detail());
                 }

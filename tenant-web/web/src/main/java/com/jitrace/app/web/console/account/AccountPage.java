@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.ApiKeyScope;
+import com.jitrace.app.organisation.account.ApiKeyService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.KeyRequest;
-import com.jitrace.app.organisation.account.ManagingKeys;
-import com.jitrace.app.organisation.account.OwnAccount;
+import com.jitrace.app.organisation.account.OwnPasswordService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class AccountPage {
-    private final OwnAccount own;
+    private final OwnPasswordService ownPasswordService;
     private final CurrentUser user;
     private final Shell shell;
     private String old = "";
@@ -34,14 +34,14 @@ public class AccountPage {
     private String secret = "";
 
     @Inject
-    private ManagingKeys keys;
+    private ApiKeyService apiKeyService;
 
     @Inject
-    private Accounts accounts;
+    private AccountService accountService;
 
     @Inject
-    AccountPage(OwnAccount own, CurrentUser user, Shell shell) {
-        this.own = own;
+    AccountPage(OwnPasswordService ownPasswordService, CurrentUser user, Shell shell) {
+        this.ownPasswordService = ownPasswordService;
         this.user = user;
         this.shell = shell;
     }
@@ -54,11 +54,11 @@ public class AccountPage {
     }
 
     public boolean isFederated() {
-        return accounts.isFederated(user.required().accountId());
+        return accountService.isFederated(user.required().accountId());
     }
 
     public @Nullable String changePassword() {
-        Optional<String> fault = own.changePassword(old, wanted);
+        Optional<String> fault = ownPasswordService.changePassword(old, wanted);
         if (fault.isPresent()) {
             return shell.refuse(shell.say(fault.get()));
         }
@@ -68,36 +68,39 @@ public class AccountPage {
         return shell.go("signin", "password.changed") + "&lang=" + language;
     }
 
-    public List<ManagingKeys.Key> keys() {
-        return keys.own();
+    public List<ApiKeyService.Key> keys() {
+        return apiKeyService.own();
     }
 
-    public String purposes(ManagingKeys.Key key) {
+    public String purposes(ApiKeyService.Key key) {
         return key.scopes().stream()
                 .sorted()
                 .map(scope -> shell.say("scope." + scope.name()))
                 .collect(Collectors.joining(", "));
     }
 
-    public String lastUse(ManagingKeys.Key key) {
+    public String lastUse(ApiKeyService.Key key) {
         return key.usedAt() == 0 ? shell.say("keys.unused") : shell.minute(key.usedAt());
     }
 
     public @Nullable String rotate(String id) {
-        secret = keys.rotate(id).orElse("");
+        secret = apiKeyService.rotate(id).orElse("");
         return secret.isEmpty() ? shell.refuse(shell.say("keys.not-rotated")) : null;
     }
 
     public List<Choice> scopeChoices() {
-        return Arrays.stream(Scope.values())
+        return Arrays.stream(ApiKeyScope.values())
                 .map(scope -> new Choice(scope.name(), shell.say("scope." + scope.name())))
                 .toList();
     }
 
     public @Nullable String createKey() {
-        Set<String> known = Arrays.stream(Scope.values()).map(Scope::name).collect(Collectors.toSet());
-        Set<Scope> chosen =
-                scopes.stream().filter(known::contains).map(Scope::valueOf).collect(Collectors.toSet());
+        Set<String> known =
+                Arrays.stream(ApiKeyScope.values()).map(ApiKeyScope::name).collect(Collectors.toSet());
+        Set<ApiKeyScope> chosen = scopes.stream()
+                .filter(known::contains)
+                .map(ApiKeyScope::valueOf)
+                .collect(Collectors.toSet());
         if (label.isBlank()
                 || label.length() > 100
                 || chosen.isEmpty()
@@ -105,7 +108,7 @@ public class AccountPage {
                 || days > KeyRequest.VALID_MAX.toDays()) {
             return shell.refuse(shell.say("keys.incomplete", KeyRequest.VALID_MAX.toDays()));
         }
-        Optional<String> key = keys.create(new KeyRequest(label, chosen, Duration.ofDays(days)));
+        Optional<String> key = apiKeyService.create(new KeyRequest(label, chosen, Duration.ofDays(days)));
         secret = key.orElse("");
         return key.isPresent() ? null : shell.refuse(shell.say("keys.too-many"));
     }
@@ -116,7 +119,9 @@ public class AccountPage {
     }
 
     public @Nullable String revoke(String id) {
-        return keys.revokeOwn(id) ? shell.go("account", "keys.revoked") : shell.refuse(shell.say("keys.unknown"));
+        return apiKeyService.revokeOwn(id)
+                ? shell.go("account", "keys.revoked")
+                : shell.refuse(shell.say("keys.unknown"));
     }
 
     public List<String> getScopes() {

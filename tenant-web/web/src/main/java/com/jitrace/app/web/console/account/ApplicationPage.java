@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.governance.Application;
-import com.jitrace.app.governance.FollowingApplication;
-import com.jitrace.app.governance.FollowingApplication.Stage;
+import com.jitrace.app.governance.ApplicantStatusService;
+import com.jitrace.app.governance.ApplicantStatusService.Stage;
+import com.jitrace.app.governance.BrandApplication;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import jakarta.enterprise.context.RequestScoped;
@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class ApplicationPage {
-    private final FollowingApplication following;
+    private final ApplicantStatusService applicantStatusService;
     private final AnonymousRateLimits rateLimits;
     private final Shell shell;
-    private @Nullable Optional<FollowingApplication.Standing> standing;
+    private @Nullable Optional<ApplicantStatusService.Standing> standing;
     private String login = "";
 
     @Inject
-    ApplicationPage(FollowingApplication following, AnonymousRateLimits rateLimits, Shell shell) {
-        this.following = following;
+    ApplicationPage(ApplicantStatusService applicantStatusService, AnonymousRateLimits rateLimits, Shell shell) {
+        this.applicantStatusService = applicantStatusService;
         this.rateLimits = rateLimits;
         this.shell = shell;
     }
@@ -37,9 +37,9 @@ public class ApplicationPage {
      */
     public record Step(String label, String state) {}
 
-    private Optional<FollowingApplication.Standing> standing() {
+    private Optional<ApplicantStatusService.Standing> standing() {
         if (standing == null) {
-            standing = getKey().isEmpty() ? Optional.empty() : following.look(getKey());
+            standing = getKey().isEmpty() ? Optional.empty() : applicantStatusService.look(getKey());
         }
         return standing;
     }
@@ -53,13 +53,13 @@ public class ApplicationPage {
         return standing().map(known -> known.stage().name()).orElse("");
     }
 
-    public @Nullable Application application() {
-        return standing().map(FollowingApplication.Standing::application).orElse(null);
+    public @Nullable BrandApplication application() {
+        return standing().map(ApplicantStatusService.Standing::application).orElse(null);
     }
 
     /** The steps; empty for a declined application. */
     public List<Step> steps() {
-        Stage now = standing().map(FollowingApplication.Standing::stage).orElse(Stage.DECLINED);
+        Stage now = standing().map(ApplicantStatusService.Standing::stage).orElse(Stage.DECLINED);
         return now == Stage.DECLINED
                 ? List.of()
                 : Stream.of(Stage.RECEIVED, Stage.PROVED, Stage.ADMITTED, Stage.OPENED)
@@ -81,7 +81,7 @@ public class ApplicationPage {
 
     /** The next step, in a sentence. */
     public String next() {
-        Application application = application();
+        BrandApplication application = application();
         if (application == null) {
             return "";
         }
@@ -102,7 +102,7 @@ public class ApplicationPage {
     }
 
     public int signed() {
-        return standing().map(FollowingApplication.Standing::signed).orElse(0);
+        return standing().map(ApplicantStatusService.Standing::signed).orElse(0);
     }
 
     /** How many operators have signed, in words. */
@@ -127,7 +127,7 @@ public class ApplicationPage {
         if (wait > 0) {
             return shell.refuse(shell.say("apply.wait", wait));
         }
-        standing = following.prove(getKey());
+        standing = applicantStatusService.prove(getKey());
         return stage().equals(Stage.RECEIVED.name())
                 ? shell.refuse(shell.say("application.not-found"))
                 : go("application.found");
@@ -138,10 +138,10 @@ public class ApplicationPage {
         if (wait > 0) {
             return shell.refuse(shell.say("apply.wait", wait));
         }
-        FollowingApplication.Opening outcome = following.open(getKey(), login);
-        return outcome instanceof FollowingApplication.NotInvited not
+        ApplicantStatusService.Opening outcome = applicantStatusService.open(getKey(), login);
+        return outcome instanceof ApplicantStatusService.NotInvited not
                 ? shell.refuse(shell.say(not.code()))
-                : "/console/join.xhtml?faces-redirect=true&token=" + ((FollowingApplication.Invited) outcome).token();
+                : "/console/join.xhtml?faces-redirect=true&token=" + ((ApplicantStatusService.Invited) outcome).token();
     }
 
     private String go(String notice) {

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.governance.Applying;
+import com.jitrace.app.governance.BrandApplicationService;
 import com.jitrace.app.governance.BrandRequest;
 import com.jitrace.app.governance.customer.LicencePlan;
-import com.jitrace.app.governance.customer.PublicLicences;
+import com.jitrace.app.governance.customer.PublicLicenceService;
 import com.jitrace.app.organisation.domainvalidation.DomainName;
-import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.chain.adapter.http.ReadInterface;
@@ -39,7 +39,7 @@ public class ApplyPage {
             Map.entry("mail.address-bad", "mail"),
             Map.entry("apply.codes-bad", "codes"));
 
-    private final Applying applying;
+    private final BrandApplicationService brandApplicationService;
     private final AnonymousRateLimits rateLimits;
     private final Shell shell;
     private final ReadInterface chain;
@@ -53,25 +53,25 @@ public class ApplyPage {
     private String mail = "";
     private long codes = 10_000;
     private List<LicencePlan> plans = List.of();
-    private final PublicLicences licences;
+    private final PublicLicenceService publicLicenceService;
 
     @Inject
     ApplyPage(
-            Applying applying,
+            BrandApplicationService brandApplicationService,
             AnonymousRateLimits rateLimits,
             Shell shell,
             ReadInterface chain,
-            PublicLicences licences) {
-        this.licences = licences;
+            PublicLicenceService publicLicenceService) {
+        this.publicLicenceService = publicLicenceService;
         this.chain = chain;
-        this.applying = applying;
+        this.brandApplicationService = brandApplicationService;
         this.rateLimits = rateLimits;
         this.shell = shell;
     }
 
     @PostConstruct
     void load() {
-        plans = licences.plans();
+        plans = publicLicenceService.plans();
         plans.stream().filter(plan -> plan.id().equals(shell.parameter("plan"))).forEach(plan -> codes = plan.codes());
     }
 
@@ -80,7 +80,7 @@ public class ApplyPage {
     }
 
     public boolean isPartner() {
-        return applying.isByPartner();
+        return brandApplicationService.isByPartner();
     }
 
     public boolean isChainClosed() {
@@ -92,18 +92,20 @@ public class ApplyPage {
         if (wait > 0) {
             return shell.refuse(shell.say("apply.wait", wait));
         }
-        Optional<Recipient> to = Recipient.read(mail, shell.text().language());
+        Optional<MailRecipient> to = MailRecipient.read(mail, shell.text().language());
         if (to.isEmpty() && !mail.isBlank()) {
             mark("mail.address-bad");
             return null;
         }
         BrandRequest wish = new BrandRequest(
                 legalName, registrationNumber, displayName, DomainName.in(domain), prefixes, contact, login, codes);
-        Applying.Outcome outcome = isPartner() ? applying.applyAsPartner(wish, to) : applying.apply(wish, to);
-        if (outcome instanceof Applying.Applied applied) {
+        BrandApplicationService.Outcome outcome = isPartner()
+                ? brandApplicationService.applyAsPartner(wish, to)
+                : brandApplicationService.apply(wish, to);
+        if (outcome instanceof BrandApplicationService.Applied applied) {
             return shell.go("application", "application.keep") + "&key=" + applied.key();
         }
-        ((Applying.NotApplied) outcome).codes().forEach(this::mark);
+        ((BrandApplicationService.NotApplied) outcome).codes().forEach(this::mark);
         return null;
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.organisation.factor.Assurances;
-import com.jitrace.app.organisation.factor.ShowingFactors;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.factor.FactorChallengeService;
+import com.jitrace.app.organisation.factor.SessionAssuranceService;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -18,27 +18,31 @@ public class ConfirmPage {
     private String code = "";
     private boolean done;
 
-    private final ShowingFactors showing;
-    private final Assurances assurances;
+    private final FactorChallengeService factorChallengeService;
+    private final SessionAssuranceService sessionAssuranceService;
     private final Shell shell;
 
     @Inject
-    ConfirmPage(ShowingFactors showing, Assurances assurances, Shell shell) {
-        this.showing = showing;
-        this.assurances = assurances;
+    ConfirmPage(
+            FactorChallengeService factorChallengeService,
+            SessionAssuranceService sessionAssuranceService,
+            Shell shell) {
+        this.factorChallengeService = factorChallengeService;
+        this.sessionAssuranceService = sessionAssuranceService;
         this.shell = shell;
     }
 
     public @Nullable String passkey() {
-        return show(() -> showing.passkey(shell.parameter("answer")));
+        return show(() -> factorChallengeService.passkey(shell.parameter("answer")));
     }
 
     public @Nullable String enter() {
-        return show(() -> showing.code(code));
+        return show(() -> factorChallengeService.code(code));
     }
 
     private @Nullable String show(Supplier<Optional<String>> factor) {
-        boolean signingIn = assurances.of(Caller.current().session()) == Assurances.Level.MUST_SHOW;
+        boolean signingIn = sessionAssuranceService.of(RequestOrigin.current().session())
+                == SessionAssuranceService.Level.MUST_SHOW;
         Optional<String> refusal = factor.get();
         if (refusal.isPresent()) {
             return shell.refuse(shell.say(refusal.get()));

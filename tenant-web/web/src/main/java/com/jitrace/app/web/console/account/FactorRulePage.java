@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.organisation.factor.RequiringFactors;
+import com.jitrace.app.organisation.factor.FactorPolicyService;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -14,28 +14,28 @@ import org.jspecify.annotations.Nullable;
 public class FactorRulePage {
     private @Nullable Set<String> having;
 
-    private final RequiringFactors rule;
+    private final FactorPolicyService factorPolicyService;
     private final Shell shell;
 
     @Inject
-    FactorRulePage(RequiringFactors rule, Shell shell) {
-        this.rule = rule;
+    FactorRulePage(FactorPolicyService factorPolicyService, Shell shell) {
+        this.factorPolicyService = factorPolicyService;
         this.shell = shell;
     }
 
     public boolean isRequired() {
-        return rule.isRequired();
+        return factorPolicyService.isRequired();
     }
 
     public boolean has(String accountId) {
         if (having == null) {
-            having = rule.protectedAccounts();
+            having = factorPolicyService.protectedAccounts();
         }
         return having.contains(accountId);
     }
 
     public @Nullable String require(String required) {
-        return rule.require(Boolean.parseBoolean(required))
+        return factorPolicyService.require(Boolean.parseBoolean(required))
                 ? shell.go("team", "factors.saved")
                 : shell.refuse(shell.say("factors.own-first"));
     }

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.console.account;
 
 import com.google.zxing.WriterException;
-import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.factor.Factor;
-import com.jitrace.app.organisation.factor.ManagingFactors;
 import com.jitrace.app.organisation.factor.PasskeySite;
-import com.jitrace.app.organisation.factor.Passkeys;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.factor.PasskeyVerifier;
+import com.jitrace.app.organisation.factor.SecondFactor;
+import com.jitrace.app.organisation.factor.SecondFactorService;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.web.console.layout.QrPicture;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -28,33 +28,38 @@ public class FactorsPage {
     private String code = "";
     private String secret = "";
     private List<String> recoveryCodes = List.of();
-    private @Nullable List<Factor> own;
+    private @Nullable List<SecondFactor> own;
     private @Nullable QrPicture picture;
 
-    private final ManagingFactors factors;
-    private final Passkeys passkeys;
-    private final Accounts accounts;
+    private final SecondFactorService secondFactorService;
+    private final PasskeyVerifier passkeyVerifier;
+    private final AccountService accountService;
     private final CurrentUser user;
     private final Shell shell;
 
     @Inject
-    FactorsPage(ManagingFactors factors, Passkeys passkeys, Accounts accounts, CurrentUser user, Shell shell) {
-        this.factors = factors;
-        this.passkeys = passkeys;
-        this.accounts = accounts;
+    FactorsPage(
+            SecondFactorService secondFactorService,
+            PasskeyVerifier passkeyVerifier,
+            AccountService accountService,
+            CurrentUser user,
+            Shell shell) {
+        this.secondFactorService = secondFactorService;
+        this.passkeyVerifier = passkeyVerifier;
+        this.accountService = accountService;
         this.user = user;
         this.shell = shell;
     }
 
-    private List<Factor> own() {
+    private List<SecondFactor> own() {
         if (own == null) {
-            own = factors.own();
+            own = secondFactorService.own();
         }
         return own;
     }
 
-    public List<Factor> devices() {
-        return ManagingFactors.devices(own());
+    public List<SecondFactor> devices() {
+        return SecondFactorService.devices(own());
     }
 
     public int codesLeft() {
@@ -67,26 +72,26 @@ public class FactorsPage {
     }
 
     public boolean isSignInTooOld() {
-        return factors.isSignInTooOld();
+        return secondFactorService.isSignInTooOld();
     }
 
     /** Said before a device makes a passkey that would then be refused. */
     public boolean isDue() {
-        return Caller.current().factorDue() && !own().isEmpty() && recoveryCodes.isEmpty();
+        return RequestOrigin.current().factorDue() && !own().isEmpty() && recoveryCodes.isEmpty();
     }
 
     public PasskeySite site() {
-        return passkeys.site();
+        return passkeyVerifier.site();
     }
 
     public String challenge() {
-        return passkeys.challenge();
+        return passkeyVerifier.challenge();
     }
 
     public String passkeyIds() {
         return own().stream()
-                .filter(one -> one.kind() == Factor.Kind.PASSKEY)
-                .map(passkeys::deviceId)
+                .filter(one -> one.kind() == SecondFactor.Kind.PASSKEY)
+                .map(passkeyVerifier::deviceId)
                 .collect(Collectors.joining(" "));
     }
 
@@ -95,12 +100,12 @@ public class FactorsPage {
     }
 
     public String login() {
-        return accounts.login(account());
+        return accountService.login(account());
     }
 
     public String secret() {
         if (secret.isEmpty()) {
-            secret = factors.appSecret(shell.parameter("secret"));
+            secret = secondFactorService.appSecret(shell.parameter("secret"));
         }
         return secret;
     }
@@ -114,29 +119,29 @@ public class FactorsPage {
     }
 
     public @Nullable String addPasskey() {
-        return told(factors.addPasskey(label, shell.parameter("answer")));
+        return told(secondFactorService.addPasskey(label, shell.parameter("answer")));
     }
 
     public @Nullable String addApp() {
-        return told(factors.addApp(label, secret(), code));
+        return told(secondFactorService.addApp(label, secret(), code));
     }
 
     public @Nullable String remove(String id) {
-        return told(factors.remove(id));
+        return told(secondFactorService.remove(id));
     }
 
     public @Nullable String renew() {
-        return told(factors.renewRecoveryCodes());
+        return told(secondFactorService.renewRecoveryCodes());
     }
 
-    private @Nullable String told(ManagingFactors.Change change) {
-        if (change instanceof ManagingFactors.NotChanged not) {
+    private @Nullable String told(SecondFactorService.Change change) {
+        if (change instanceof SecondFactorService.NotChanged not) {
             return shell.refuse(shell.say(not.code()));
         }
         own = null;
         label = "";
-        secret = factors.appSecret("");
-        recoveryCodes = ((ManagingFactors.Changed) change).recoveryCodes();
+        secret = secondFactorService.appSecret("");
+        recoveryCodes = ((SecondFactorService.Changed) change).recoveryCodes();
         return recoveryCodes.isEmpty() ? shell.go("factors", "factors.saved") : null;
     }
 

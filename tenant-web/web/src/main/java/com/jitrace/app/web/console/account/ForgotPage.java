@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.organisation.account.PasswordLinks;
+import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import jakarta.enterprise.context.RequestScoped;
@@ -15,13 +15,13 @@ public class ForgotPage {
     private String name = "";
     private boolean asked;
 
-    private final PasswordLinks links;
+    private final PasswordLinkService passwordLinkService;
     private final AnonymousRateLimits rateLimits;
     private final Shell shell;
 
     @Inject
-    ForgotPage(PasswordLinks links, AnonymousRateLimits rateLimits, Shell shell) {
-        this.links = links;
+    ForgotPage(PasswordLinkService passwordLinkService, AnonymousRateLimits rateLimits, Shell shell) {
+        this.passwordLinkService = passwordLinkService;
         this.rateLimits = rateLimits;
         this.shell = shell;
     }
@@ -31,7 +31,7 @@ public class ForgotPage {
         if (wait > 0) {
             return shell.refuse(shell.say("apply.wait", wait));
         }
-        links.sendTo(name.strip());
+        passwordLinkService.sendTo(name.strip());
         asked = true;
         return null;
     }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.organisation.account.Invitations;
+import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import jakarta.enterprise.context.RequestScoped;
@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class JoinPage extends LinkForm {
-    private final Invitations invitations;
+    private final InvitationService invitationService;
 
     @Inject
-    JoinPage(Invitations invitations, AnonymousRateLimits rateLimits, Shell shell) {
+    JoinPage(InvitationService invitationService, AnonymousRateLimits rateLimits, Shell shell) {
         super(rateLimits, shell);
-        this.invitations = invitations;
+        this.invitationService = invitationService;
     }
 
-    private Optional<Invitations.Welcome> welcome() {
-        return getToken().isEmpty() ? Optional.empty() : invitations.look(getToken());
+    private Optional<InvitationService.Welcome> welcome() {
+        return getToken().isEmpty() ? Optional.empty() : invitationService.look(getToken());
     }
 
     public boolean isOpen() {
@@ -30,15 +30,15 @@ public class JoinPage extends LinkForm {
     }
 
     public String organisation() {
-        return welcome().map(Invitations.Welcome::organisation).orElse("");
+        return welcome().map(InvitationService.Welcome::organisation).orElse("");
     }
 
     public String invitedBy() {
-        return welcome().map(Invitations.Welcome::invitedBy).orElse("");
+        return welcome().map(InvitationService.Welcome::invitedBy).orElse("");
     }
 
     public String login() {
-        return welcome().map(Invitations.Welcome::login).orElse("");
+        return welcome().map(InvitationService.Welcome::login).orElse("");
     }
 
     public @Nullable String join() {
@@ -47,6 +47,6 @@ public class JoinPage extends LinkForm {
 
     @Override
     String use(String token, String password) {
-        return invitations.accept(token, password) instanceof Invitations.NotJoined not ? not.code() : "";
+        return invitationService.accept(token, password) instanceof InvitationService.NotJoined not ? not.code() : "";
     }
 }

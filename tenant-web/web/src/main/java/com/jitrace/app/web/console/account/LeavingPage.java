@@ -1,14 +1,14 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.leaving.EndingOrganisation;
-import com.jitrace.app.leaving.ExportingEverything;
+import com.jitrace.app.leaving.DataExportService;
+import com.jitrace.app.leaving.OrganisationEndService;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.job.Job;
-import com.jitrace.app.organisation.job.Jobs;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.organisation.job.JobService;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
-import com.jitrace.app.web.console.layout.WorkWaiting;
+import com.jitrace.app.web.console.layout.TodoSource;
 import com.jitrace.app.web.security.PageAccess;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.ExternalContext;
@@ -24,17 +24,21 @@ import org.jspecify.annotations.Nullable;
 /** The export of all that the organisation has, and its end. */
 @Named
 @RequestScoped
-public class LeavingPage implements WorkWaiting {
-    private final ExportingEverything exporting;
-    private final EndingOrganisation ending;
-    private final Here here;
+public class LeavingPage implements TodoSource {
+    private final DataExportService dataExportService;
+    private final OrganisationEndService organisationEndService;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    LeavingPage(ExportingEverything exporting, EndingOrganisation ending, Here here, Shell shell) {
-        this.exporting = exporting;
-        this.ending = ending;
-        this.here = here;
+    LeavingPage(
+            DataExportService dataExportService,
+            OrganisationEndService organisationEndService,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.dataExportService = dataExportService;
+        this.organisationEndService = organisationEndService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -49,15 +53,15 @@ public class LeavingPage implements WorkWaiting {
 
     /** A sentence about the announced end, or "". */
     public String end() {
-        long at = ending.readEnd();
+        long at = organisationEndService.readEnd();
         return at == 0 ? "" : shell.say("notice.security.end", shell.minute(at));
     }
 
     /** A sentence about the newest export, or "". */
     public String state() {
-        return exporting.isAsked()
+        return dataExportService.isAsked()
                 ? shell.say("leaving.NEEDS_APPROVAL")
-                : exporting
+                : dataExportService
                         .newest()
                         .map(job -> switch (job.state()) {
                             case WAITING, RUNNING -> shell.say("leaving.STARTED");
@@ -74,16 +78,16 @@ public class LeavingPage implements WorkWaiting {
     }
 
     public boolean isReady() {
-        return exporting.newest().flatMap(Job::result).isPresent();
+        return dataExportService.newest().flatMap(Job::result).isPresent();
     }
 
     public @Nullable String act(String what) throws IOException {
         return switch (what) {
-            case "export" -> shell.go("leaving", "leaving." + exporting.ask());
+            case "export" -> shell.go("leaving", "leaving." + dataExportService.ask());
             case "site" -> exportWithSite();
             case "fetch" -> fetch();
             case "stay" -> {
-                ending.withdraw();
+                organisationEndService.withdraw();
                 yield shell.go("leaving", "leaving.stays");
             }
             default -> shell.refuse(shell.say("error.409.text"));
@@ -91,14 +95,14 @@ public class LeavingPage implements WorkWaiting {
     }
 
     private @Nullable String exportWithSite() {
-        ExportingEverything.Asking asking = exporting.askWithSite();
-        return asking == ExportingEverything.Asking.SITE_TOO_LARGE
+        DataExportService.Asking asking = dataExportService.askWithSite();
+        return asking == DataExportService.Asking.SITE_TOO_LARGE
                 ? shell.refuse(shell.say("leaving." + asking))
                 : shell.go("leaving", "leaving." + asking);
     }
 
     private @Nullable String fetch() throws IOException {
-        Optional<Jobs.Readable> file = exporting.fetch();
+        Optional<JobService.Readable> file = dataExportService.fetch();
         if (file.isEmpty()) {
             return shell.refuse(shell.say("leaving.gone"));
         }
@@ -114,7 +118,7 @@ public class LeavingPage implements WorkWaiting {
     }
 
     public @Nullable String announce() {
-        return ending.announce(here.text("name"))
+        return organisationEndService.announce(pageAddress.text("name"))
                 ? shell.go("leaving", "leaving.announced")
                 : shell.refuse(shell.say("leaving.name-wrong"));
     }

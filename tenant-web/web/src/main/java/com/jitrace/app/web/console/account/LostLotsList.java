@@ -4,12 +4,12 @@ import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.restore.LostLots;
+import com.jitrace.app.restore.LostLotService;
 import com.jitrace.app.sync.release.UnnamedLotQueries;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
-import com.jitrace.app.web.console.layout.WorkWaiting;
+import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 /** Lists the items whose lot a brand has to name again after a restore. They stay a task when the checklist is finished. */
 @Named
 @RequestScoped
-public class LostLotsList implements WorkWaiting {
+public class LostLotsList implements TodoSource {
     private static final int RANGES_SHOWN_MAX = 5;
 
     /** @param items their first ranges, in words */
     public record Row(String id, String product, String items, boolean recalled) {}
 
-    private final LostLots lostLots;
+    private final LostLotService lostLotService;
     private final RestorePage page;
     private final GoodsNameQueries goodsNameQueries;
     private final CurrentUser user;
@@ -39,8 +39,12 @@ public class LostLotsList implements WorkWaiting {
 
     @Inject
     LostLotsList(
-            LostLots lostLots, RestorePage page, GoodsNameQueries goodsNameQueries, CurrentUser user, Shell shell) {
-        this.lostLots = lostLots;
+            LostLotService lostLotService,
+            RestorePage page,
+            GoodsNameQueries goodsNameQueries,
+            CurrentUser user,
+            Shell shell) {
+        this.lostLotService = lostLotService;
         this.page = page;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
@@ -49,15 +53,15 @@ public class LostLotsList implements WorkWaiting {
 
     @Override
     public List<Todo> forPerson(SignedIn who) {
-        return concerns(who) && !page.isOpen() && lostLots.anyToName()
+        return concerns(who) && !page.isOpen() && lostLotService.anyToName()
                 ? List.of(new Todo(shell.say("restore.task.lots"), "/console/restore.xhtml"))
                 : List.of();
     }
 
     public List<Row> rows() {
         if (rows == null) {
-            List<UnnamedLotQueries.Range> ranges = concerns(user.required()) ? lostLots.ranges() : List.of();
-            cutOff = ranges.size() == LostLots.RANGES_MAX;
+            List<UnnamedLotQueries.Range> ranges = concerns(user.required()) ? lostLotService.ranges() : List.of();
+            cutOff = ranges.size() == LostLotService.RANGES_MAX;
             rows = ranges.isEmpty() ? List.of() : withProducts(ranges);
         }
         return rows;

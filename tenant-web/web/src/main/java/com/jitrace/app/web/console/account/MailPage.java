@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.organisation.account.ChoosingMail;
+import com.jitrace.app.organisation.account.MailPreferenceService;
 import com.jitrace.app.organisation.account.Mailbox;
 import com.jitrace.app.organisation.mail.MailQueue;
+import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.organisation.mail.QueuedMail;
-import com.jitrace.app.organisation.mail.Recipient;
-import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Navigation;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -25,18 +25,23 @@ public class MailPage {
     private String password = "";
     private @Nullable Mailbox box;
 
-    private final ChoosingMail choosing;
+    private final MailPreferenceService mailPreferenceService;
     private final MailQueue queue;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private final Navigation navigation;
 
     @Inject
-    MailPage(ChoosingMail choosing, MailQueue queue, Here here, Shell shell, Navigation navigation) {
+    MailPage(
+            MailPreferenceService mailPreferenceService,
+            MailQueue queue,
+            PageAddress pageAddress,
+            Shell shell,
+            Navigation navigation) {
         this.navigation = navigation;
-        this.choosing = choosing;
+        this.mailPreferenceService = mailPreferenceService;
         this.queue = queue;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -47,7 +52,7 @@ public class MailPage {
 
     public Mailbox box() {
         if (box == null) {
-            box = choosing.own();
+            box = mailPreferenceService.own();
         }
         return box;
     }
@@ -65,34 +70,34 @@ public class MailPage {
     }
 
     public List<QueuedMail> undelivered() {
-        return choosing.undelivered();
+        return mailPreferenceService.undelivered();
     }
 
     public @Nullable String ask() {
-        Optional<Recipient> to = Recipient.read(address, shell.text().language());
+        Optional<MailRecipient> to = MailRecipient.read(address, shell.text().language());
         if (to.isEmpty()) {
             return shell.refuseAt("address", shell.say("mail.address-bad"));
         }
-        Optional<String> refusal = choosing.ask(to.get(), password);
+        Optional<String> refusal = mailPreferenceService.ask(to.get(), password);
         return refusal.isPresent() ? shell.refuse(shell.say(refusal.get())) : shell.go("mail", "mail.asked");
     }
 
     public @Nullable String confirm(String token) {
-        return choosing.confirm(token)
+        return mailPreferenceService.confirm(token)
                 ? shell.go("mail", "mail.confirmed")
                 : shell.refuse(shell.say("password.link-gone"));
     }
 
     public String remove() {
-        choosing.remove();
+        mailPreferenceService.remove();
         return shell.go("mail", "mail.removed");
     }
 
     public String choose() {
-        choosing.choose(
+        mailPreferenceService.choose(
                 topics().stream()
                         .collect(Collectors.toMap(
-                                topic -> topic, topic -> here.choice(topic.name(), box().pace(topic)))),
+                                topic -> topic, topic -> pageAddress.choice(topic.name(), box().pace(topic)))),
                 shell.text().language());
         return shell.go("mail", "mail.saved");
     }

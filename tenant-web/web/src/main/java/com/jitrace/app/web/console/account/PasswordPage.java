@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.organisation.account.PasswordLinks;
+import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import jakarta.enterprise.context.RequestScoped;
@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class PasswordPage extends LinkForm {
-    private final PasswordLinks links;
+    private final PasswordLinkService passwordLinkService;
 
     @Inject
-    PasswordPage(PasswordLinks links, AnonymousRateLimits rateLimits, Shell shell) {
+    PasswordPage(PasswordLinkService passwordLinkService, AnonymousRateLimits rateLimits, Shell shell) {
         super(rateLimits, shell);
-        this.links = links;
+        this.passwordLinkService = passwordLinkService;
     }
 
     /** The sign-in name for this link; "" when the link is invalid. */
     public String login() {
-        return getToken().isEmpty() ? "" : links.login(getToken()).orElse("");
+        return getToken().isEmpty() ? "" : passwordLinkService.login(getToken()).orElse("");
     }
 
     public @Nullable String choose() {
@@ -31,6 +31,8 @@ public class PasswordPage extends LinkForm {
 
     @Override
     String use(String token, String password) {
-        return links.choose(token, password) instanceof PasswordLinks.NotChosen not ? not.code() : "";
+        return passwordLinkService.choose(token, password) instanceof PasswordLinkService.NotChosen not
+                ? not.code()
+                : "";
     }
 }

@@ -3,11 +3,11 @@ package com.jitrace.app.web.console.account;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.signon.IdentityProvider;
-import com.jitrace.app.organisation.signon.ProviderFault;
+import com.jitrace.app.organisation.signon.IdentityProviderException;
 import com.jitrace.app.organisation.signon.ProviderKind;
-import com.jitrace.app.organisation.signon.SettingUpSignOn;
 import com.jitrace.app.organisation.signon.SignOnSettings;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.organisation.signon.SignOnSettingsService;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.security.signin.SignOnServlet;
 import jakarta.enterprise.context.RequestScoped;
@@ -29,18 +29,23 @@ public class ProviderPage {
     private @Nullable Optional<IdentityProvider> present;
     private @Nullable ProviderKind kind;
 
-    private final SettingUpSignOn setup;
+    private final SignOnSettingsService signOnSettingsService;
     private final SignOnSettings settings;
     private final CurrentUser user;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    ProviderPage(SettingUpSignOn setup, SignOnSettings settings, CurrentUser user, Here here, Shell shell) {
-        this.setup = setup;
+    ProviderPage(
+            SignOnSettingsService signOnSettingsService,
+            SignOnSettings settings,
+            CurrentUser user,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.signOnSettingsService = signOnSettingsService;
         this.settings = settings;
         this.user = user;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -51,7 +56,7 @@ public class ProviderPage {
     }
 
     public String fault() {
-        return shell.say("provider." + here.choice("provider", ProviderFault.Reason.START_AGAIN));
+        return shell.say("provider." + pageAddress.choice("provider", IdentityProviderException.Reason.START_AGAIN));
     }
 
     public boolean isOffered() {
@@ -65,7 +70,7 @@ public class ProviderPage {
 
     private Optional<IdentityProvider> present() {
         if (present == null) {
-            present = setup.present();
+            present = signOnSettingsService.present();
         }
         return present;
     }
@@ -76,7 +81,7 @@ public class ProviderPage {
     }
 
     public boolean isSuspended() {
-        return setup.isSuspended();
+        return signOnSettingsService.isSuspended();
     }
 
     public List<ProviderKind> kinds() {
@@ -101,8 +106,8 @@ public class ProviderPage {
 
     /** What a field of the form shows: what was typed, else what is stored. */
     public String value(String field) {
-        if (here.text("dialog").equals("provider")) {
-            return here.text(field);
+        if (pageAddress.text("dialog").equals("provider")) {
+            return pageAddress.text(field);
         }
         IdentityProvider shown = present()
                 .orElseGet(() -> new IdentityProvider(ProviderKind.OTHER, "", "", "", "profile", "", Map.of()));
@@ -117,21 +122,21 @@ public class ProviderPage {
 
     public @Nullable String connect() {
         Map<Role, String> groups = Stream.of(Role.values())
-                .filter(role -> !here.text(role.name()).isEmpty())
-                .collect(Collectors.toMap(role -> role, role -> here.text(role.name())));
-        Optional<String> refusal = setup.connect(new IdentityProvider(
+                .filter(role -> !pageAddress.text(role.name()).isEmpty())
+                .collect(Collectors.toMap(role -> role, role -> pageAddress.text(role.name())));
+        Optional<String> refusal = signOnSettingsService.connect(new IdentityProvider(
                 getKind(),
-                here.text("issuer"),
-                here.text("client"),
-                here.text("secret"),
-                here.text("scopes"),
-                here.text("claim"),
+                pageAddress.text("issuer"),
+                pageAddress.text("client"),
+                pageAddress.text("secret"),
+                pageAddress.text("scopes"),
+                pageAddress.text("claim"),
                 groups));
         return refusal.isPresent() ? shell.refuse(shell.say(refusal.get())) : shell.go("team", "provider.saved");
     }
 
     public String disconnect() {
-        setup.disconnect();
+        signOnSettingsService.disconnect();
         return shell.go("team", "provider.removed");
     }
 }

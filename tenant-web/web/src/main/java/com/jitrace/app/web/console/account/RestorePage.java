@@ -1,16 +1,16 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.restore.LostRecord;
-import com.jitrace.app.restore.ReadingRestores;
-import com.jitrace.app.restore.ReviewingRestore;
+import com.jitrace.app.restore.RestoreNoticeService;
+import com.jitrace.app.restore.RestoreReviewService;
 import com.jitrace.app.restore.SuspendedAccess;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
-import com.jitrace.app.web.console.layout.WorkWaiting;
+import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -22,22 +22,27 @@ import org.jspecify.annotations.Nullable;
 /** What an organisation has to check after a restore. */
 @Named
 @RequestScoped
-public class RestorePage implements WorkWaiting {
-    private final ReadingRestores reading;
-    private final ReviewingRestore reviewing;
-    private final Accounts accounts;
+public class RestorePage implements TodoSource {
+    private final RestoreNoticeService restoreNoticeService;
+    private final RestoreReviewService restoreReviewService;
+    private final AccountService accountService;
     private final CurrentUser user;
     private final Shell shell;
-    private @Nullable List<ReadingRestores.Restore> restores;
+    private @Nullable List<RestoreNoticeService.Restore> restores;
     private @Nullable List<SuspendedAccess> suspended;
     private @Nullable List<LostRecord> lost;
     private @Nullable Boolean administrator;
 
     @Inject
-    RestorePage(ReadingRestores reading, ReviewingRestore reviewing, Accounts accounts, CurrentUser user, Shell shell) {
-        this.reading = reading;
-        this.reviewing = reviewing;
-        this.accounts = accounts;
+    RestorePage(
+            RestoreNoticeService restoreNoticeService,
+            RestoreReviewService restoreReviewService,
+            AccountService accountService,
+            CurrentUser user,
+            Shell shell) {
+        this.restoreNoticeService = restoreNoticeService;
+        this.restoreReviewService = restoreReviewService;
+        this.accountService = accountService;
         this.user = user;
         this.shell = shell;
     }
@@ -49,12 +54,12 @@ public class RestorePage implements WorkWaiting {
     }
 
     public boolean isRecent() {
-        return reading.wasRecent();
+        return restoreNoticeService.wasRecent();
     }
 
-    public List<ReadingRestores.Restore> restores() {
+    public List<RestoreNoticeService.Restore> restores() {
         if (restores == null) {
-            restores = reading.current();
+            restores = restoreNoticeService.current();
         }
         return restores;
     }
@@ -64,7 +69,7 @@ public class RestorePage implements WorkWaiting {
     }
 
     public boolean isCompared() {
-        return restores().stream().allMatch(ReadingRestores.Restore::compared);
+        return restores().stream().allMatch(RestoreNoticeService.Restore::compared);
     }
 
     /** The key of the sentence that tells a brand what its consumers see; "" if there is nothing to tell. */
@@ -76,12 +81,13 @@ public class RestorePage implements WorkWaiting {
     }
 
     private boolean isAdopted() {
-        return restores().stream().allMatch(ReadingRestores.Restore::adopted);
+        return restores().stream().allMatch(RestoreNoticeService.Restore::adopted);
     }
 
     public boolean isAdministrator() {
         if (administrator == null) {
-            administrator = accounts.administrators(user.required().organisation())
+            administrator = accountService
+                    .administrators(user.required().organisation())
                     .contains(user.required().accountId());
         }
         return administrator;
@@ -110,20 +116,20 @@ public class RestorePage implements WorkWaiting {
 
     public List<SuspendedAccess> suspended() {
         if (suspended == null) {
-            suspended = isAdministrator() ? reviewing.suspended() : List.of();
+            suspended = isAdministrator() ? restoreReviewService.suspended() : List.of();
         }
         return suspended;
     }
 
     public List<LostRecord> lost() {
         if (lost == null) {
-            lost = isAdministrator() ? reviewing.lost() : List.of();
+            lost = isAdministrator() ? restoreReviewService.lost() : List.of();
         }
         return lost;
     }
 
     public boolean isCutOff() {
-        return lost().size() == ReviewingRestore.LOST_ROWS_MAX;
+        return lost().size() == RestoreReviewService.LOST_ROWS_MAX;
     }
 
     public String what(LostRecord record) {
@@ -136,18 +142,18 @@ public class RestorePage implements WorkWaiting {
     }
 
     public String confirm(String id) {
-        return decided(reviewing.confirm(id), "restore.confirmed");
+        return decided(restoreReviewService.confirm(id), "restore.confirmed");
     }
 
     public String end(String id) {
-        return decided(reviewing.end(id), "restore.ended");
+        return decided(restoreReviewService.end(id), "restore.ended");
     }
 
     public @Nullable String act(String what) {
         return switch (what) {
-            case "all" -> decided(reviewing.confirmAll(), "restore.confirmed");
+            case "all" -> decided(restoreReviewService.confirmAll(), "restore.confirmed");
             case "close" ->
-                reviewing.close()
+                restoreReviewService.close()
                         ? shell.go("restore", "restore.closed")
                         : shell.refuse(shell.say("restore.decide-first"));
             default -> shell.refuse(shell.say("error.409.text"));

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.account;
 
-import com.jitrace.app.organisation.account.ReadingSecurityLog;
 import com.jitrace.app.organisation.account.SecurityEvent;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.organisation.account.SecurityLogService;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class SecurityPage {
 
-    private final ReadingSecurityLog log;
-    private final Here here;
+    private final SecurityLogService securityLogService;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    SecurityPage(ReadingSecurityLog log, Here here, Shell shell) {
-        this.log = log;
-        this.here = here;
+    SecurityPage(SecurityLogService securityLogService, PageAddress pageAddress, Shell shell) {
+        this.securityLogService = securityLogService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -37,11 +37,11 @@ public class SecurityPage {
     }
 
     public RowSource<SecurityEvent> lines() {
-        return query -> log.page(here.text("state"), query);
+        return query -> securityLogService.page(pageAddress.text("state"), query);
     }
 
     public @Nullable String check() {
-        ReadingSecurityLog.Check check = log.check();
+        SecurityLogService.Check check = securityLogService.check();
         return check.whole()
                 ? shell.go("security", "security.whole", check.entries())
                 : shell.refuse(shell.say("security.broken", check.entries()));

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.account;
 
+import com.jitrace.app.organisation.account.ApiKeyService;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.account.HelpingWithPasswords;
-import com.jitrace.app.organisation.account.ManagingKeys;
+import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Team;
-import com.jitrace.app.organisation.mail.Recipient;
+import com.jitrace.app.organisation.account.TeamService;
+import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class TeamPage {
-    private final Team team;
+    private final TeamService teamService;
     private final CurrentUser user;
     private final Shell shell;
     private String login = "";
@@ -35,15 +35,15 @@ public class TeamPage {
     private String passwordLink = "";
 
     @Inject
-    private HelpingWithPasswords helping;
+    private PasswordResetService passwordResetService;
 
     @Inject
-    private ManagingKeys keys;
+    private ApiKeyService apiKeyService;
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    TeamPage(Team team, CurrentUser user, Shell shell) {
-        this.team = team;
+    TeamPage(TeamService teamService, CurrentUser user, Shell shell) {
+        this.teamService = teamService;
         this.user = user;
         this.shell = shell;
     }
@@ -64,7 +64,7 @@ public class TeamPage {
     public record Choice(String id, String label) {}
 
     public boolean isLeader() {
-        return team.mayLead();
+        return teamService.mayLead();
     }
 
     /** The reference with which other organisations can name this one. */
@@ -73,9 +73,9 @@ public class TeamPage {
     }
 
     public List<Row> members() {
-        Set<String> helpable = helping.helpable();
-        boolean appoints = team.appoints();
-        return team.members().stream()
+        Set<String> helpable = passwordResetService.helpable();
+        boolean appoints = teamService.appoints();
+        return teamService.members().stream()
                 .map(m -> new Row(
                         m.id(),
                         m.login(),
@@ -89,13 +89,13 @@ public class TeamPage {
     }
 
     public List<Expected> expected() {
-        return team.expected().stream()
+        return teamService.expected().stream()
                 .map(e -> new Expected(e.login(), e.name(), words(e.roles()), shell.minute(e.until()), e.invitedBy()))
                 .toList();
     }
 
     public List<Choice> choices() {
-        return team.roles().stream()
+        return teamService.roles().stream()
                 .sorted()
                 .map(role -> new Choice(role.name(), shell.say("role." + role.name())))
                 .toList();
@@ -109,12 +109,12 @@ public class TeamPage {
     }
 
     public @Nullable String invite() {
-        Optional<Recipient> to = Recipient.read(mail, shell.text().language());
+        Optional<MailRecipient> to = MailRecipient.read(mail, shell.text().language());
         if (to.isEmpty() && !mail.isBlank()) {
             return shell.refuseAt("mail", shell.say("mail.address-bad"));
         }
-        Team.Change outcome = team.invite(login.trim(), name.trim(), chosen(), to);
-        if (outcome instanceof Team.Invited invited) {
+        TeamService.Change outcome = teamService.invite(login.trim(), name.trim(), chosen(), to);
+        if (outcome instanceof TeamService.Invited invited) {
             link = shell.site() + "/console/join.xhtml?token=" + invited.token();
             return null;
         }
@@ -122,15 +122,15 @@ public class TeamPage {
     }
 
     public @Nullable String withdraw(String invited) {
-        return told(team.withdraw(invited), "team.withdrawn");
+        return told(teamService.withdraw(invited), "team.withdrawn");
     }
 
-    public List<ManagingKeys.Key> keys() {
-        return isLeader() ? keys.ofOrganisation() : List.of();
+    public List<ApiKeyService.Key> keys() {
+        return isLeader() ? apiKeyService.ofOrganisation() : List.of();
     }
 
     public @Nullable String revoke(String id) {
-        return keys.revokeAny(id) ? shell.go("team", "keys.revoked") : shell.refuse(shell.say("keys.unknown"));
+        return apiKeyService.revokeAny(id) ? shell.go("team", "keys.revoked") : shell.refuse(shell.say("keys.unknown"));
     }
 
     /** The link of the new invitation; shown only in this answer. */
@@ -140,13 +140,13 @@ public class TeamPage {
 
     /** Creates a link with which a colleague who lost the password can choose a new one. */
     public @Nullable String help(String id) {
-        HelpingWithPasswords.Help outcome = helping.helpColleague(id);
-        if (outcome instanceof HelpingWithPasswords.Link made) {
+        PasswordResetService.Help outcome = passwordResetService.helpColleague(id);
+        if (outcome instanceof PasswordResetService.Link made) {
             helped = made.login();
             passwordLink = shell.site() + "/console/password.xhtml?token=" + made.token();
             return null;
         }
-        return shell.refuse(shell.say(((HelpingWithPasswords.NoLink) outcome).code()));
+        return shell.refuse(shell.say(((PasswordResetService.NoLink) outcome).code()));
     }
 
     /** The sign-in name for which the password link was created. */
@@ -160,41 +160,43 @@ public class TeamPage {
     }
 
     public @Nullable String changeRoles() {
-        return told(team.changeRoles(member, chosen()), "team.changed");
+        return told(teamService.changeRoles(member, chosen()), "team.changed");
     }
 
     public @Nullable String disable(String id) {
-        return told(team.disable(id), "team.disabled");
+        return told(teamService.disable(id), "team.disabled");
     }
 
     public @Nullable String enable(String id) {
-        return told(team.enable(id), "team.enabled");
+        return told(teamService.enable(id), "team.enabled");
     }
 
     public @Nullable String appoint(String id) {
-        return told(team.appoint(id, true), "team.changed");
+        return told(teamService.appoint(id, true), "team.changed");
     }
 
     public @Nullable String dismiss(String id) {
-        return told(team.appoint(id, false), "team.changed");
+        return told(teamService.appoint(id, false), "team.changed");
     }
 
-    public List<Team.Member> erasable() {
+    public List<TeamService.Member> erasable() {
         return user.required().has(Role.OPERATOR)
                 ? List.of()
-                : team.members().stream().filter(Team.Member::disabled).toList();
+                : teamService.members().stream()
+                        .filter(TeamService.Member::disabled)
+                        .toList();
     }
 
     public @Nullable String erase() {
-        return told(team.erase(member), "team.erased");
+        return told(teamService.erase(member), "team.erased");
     }
 
-    private @Nullable String told(Team.Change outcome, String key) {
-        return outcome instanceof Team.NotDone not ? shell.refuse(shell.say(not.code())) : shell.go("team", key);
+    private @Nullable String told(TeamService.Change outcome, String key) {
+        return outcome instanceof TeamService.NotDone not ? shell.refuse(shell.say(not.code())) : shell.go("team", key);
     }
 
     private Set<Role> chosen() {
-        Set<String> known = team.roles().stream().map(Role::name).collect(Collectors.toSet());
+        Set<String> known = teamService.roles().stream().map(Role::name).collect(Collectors.toSet());
         return roles.stream()
                 .filter(known::contains)
                 .map(Role::valueOf)

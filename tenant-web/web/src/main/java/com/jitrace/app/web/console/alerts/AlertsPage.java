@@ -5,10 +5,10 @@ import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertQueries;
 import com.jitrace.app.channel.alert.AlertWording;
-import com.jitrace.app.organisation.account.Accounts;
+import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.web.console.insight.FilterOption;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.app.web.security.WebSettings;
@@ -62,8 +62,8 @@ public class AlertsPage {
     }
 
     private final AlertQueries alertQueries;
-    private final Accounts accounts;
-    private final Here here;
+    private final AccountService accountService;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private final Map<String, String> assignees = new HashMap<>();
     private @Nullable List<AlertLine> first;
@@ -71,11 +71,16 @@ public class AlertsPage {
     private final WebSettings settings;
 
     @Inject
-    AlertsPage(AlertQueries alertQueries, Accounts accounts, Here here, Shell shell, WebSettings settings) {
+    AlertsPage(
+            AlertQueries alertQueries,
+            AccountService accountService,
+            PageAddress pageAddress,
+            Shell shell,
+            WebSettings settings) {
         this.settings = settings;
         this.alertQueries = alertQueries;
-        this.accounts = accounts;
-        this.here = here;
+        this.accountService = accountService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -87,11 +92,11 @@ public class AlertsPage {
         return new AlertFilter(
                 !isDecided(),
                 Stream.of(AlertKind.values())
-                        .filter(kind -> kind.name().equals(here.text("kind")))
+                        .filter(kind -> kind.name().equals(pageAddress.text("kind")))
                         .findFirst(),
-                here.text("partner"),
-                here.choice("with", AlertFilter.Assignee.ANYONE),
-                here.text("q"),
+                pageAddress.text("partner"),
+                pageAddress.choice("with", AlertFilter.Assignee.ANYONE),
+                pageAddress.text("q"),
                 isDecided() ? AlertFilter.Order.NEWEST : AlertFilter.Order.STRONGEST);
     }
 
@@ -101,7 +106,7 @@ public class AlertsPage {
     }
 
     public boolean isDecided() {
-        return here.text("state").equals("decided");
+        return pageAddress.text("state").equals("decided");
     }
 
     /** The strongest open alerts. */
@@ -126,7 +131,7 @@ public class AlertsPage {
                 ? ""
                 : assignees.computeIfAbsent(
                         alert.assignee(),
-                        id -> accounts.byId(id).map(SignedIn::displayName).orElse(""));
+                        id -> accountService.byId(id).map(SignedIn::displayName).orElse(""));
         return new AlertLine(alert, new AlertWording(alert, shell.text()), assignee);
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.alerts;
 
-import com.jitrace.app.channel.detection.ChoosingThresholds;
 import com.jitrace.app.channel.detection.ThresholdDryRun;
-import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.channel.detection.ThresholdService;
+import com.jitrace.app.consumer.scananalysis.AlertThresholds;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -18,22 +18,22 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class ThresholdsPage {
-    private final ChoosingThresholds choosing;
+    private final ThresholdService thresholdService;
     private final Shell shell;
     private @Nullable Map<String, String> typed;
     private @Nullable Boolean redByHand;
     private @Nullable ThresholdDryRun tried;
 
     @Inject
-    ThresholdsPage(ChoosingThresholds choosing, Shell shell) {
-        this.choosing = choosing;
+    ThresholdsPage(ThresholdService thresholdService, Shell shell) {
+        this.thresholdService = thresholdService;
         this.shell = shell;
     }
 
     /** The numbers by the names of their fields. */
     public Map<String, String> getTyped() {
         if (typed == null) {
-            Thresholds saved = choosing.read();
+            AlertThresholds saved = thresholdService.read();
             typed = new HashMap<>(Map.of(
                     "alertPoints", String.valueOf(saved.alertPoints()),
                     "amberPoints", String.valueOf(saved.amberPoints()),
@@ -44,7 +44,7 @@ public class ThresholdsPage {
     }
 
     public boolean isRedByHand() {
-        return redByHand == null ? choosing.read().redByHand() : redByHand;
+        return redByHand == null ? thresholdService.read().redByHand() : redByHand;
     }
 
     public void setRedByHand(boolean redByHand) {
@@ -56,18 +56,18 @@ public class ThresholdsPage {
     }
 
     public void dryRun() {
-        valid().ifPresent(thresholds -> tried = choosing.dryRun(thresholds));
+        valid().ifPresent(thresholds -> tried = thresholdService.dryRun(thresholds));
     }
 
     public @Nullable String save() {
-        Optional<Thresholds> thresholds = valid();
-        thresholds.ifPresent(choosing::save);
+        Optional<AlertThresholds> thresholds = valid();
+        thresholds.ifPresent(thresholdService::save);
         return thresholds.isPresent() ? shell.go("thresholds", "thresholds.saved") : null;
     }
 
     /** Empty when a field is refused. */
-    private Optional<Thresholds> valid() {
-        Thresholds thresholds = new Thresholds(
+    private Optional<AlertThresholds> valid() {
+        AlertThresholds thresholds = new AlertThresholds(
                 number("alertPoints"),
                 number("amberPoints"),
                 isRedByHand(),

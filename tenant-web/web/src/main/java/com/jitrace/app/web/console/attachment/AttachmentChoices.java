@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.attachment;
 import com.jitrace.app.supply.attachment.AttachmentAccess;
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.attachment.AttachmentScope;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.model.SelectItem;
@@ -22,14 +22,15 @@ public class AttachmentChoices {
 
     private final AttachmentAccess access;
     private final AttachmentReader attachmentReader;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    AttachmentChoices(AttachmentAccess access, AttachmentReader attachmentReader, Here here, Shell shell) {
+    AttachmentChoices(
+            AttachmentAccess access, AttachmentReader attachmentReader, PageAddress pageAddress, Shell shell) {
         this.access = access;
         this.attachmentReader = attachmentReader;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -43,7 +44,7 @@ public class AttachmentChoices {
     /** The one that the address names, or else the first. */
     private Optional<AttachmentScope> chosen() {
         return scopes().stream()
-                .filter(scope -> scope.party().id().equals(here.text("party")))
+                .filter(scope -> scope.party().id().equals(pageAddress.text("party")))
                 .findFirst()
                 .or(() -> scopes().stream().findFirst());
     }
@@ -54,7 +55,7 @@ public class AttachmentChoices {
     }
 
     String code() {
-        return here.text("code");
+        return pageAddress.text("code");
     }
 
     public boolean isOwn() {

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.attachment;
 
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.supply.attachment.AttachmentRequest;
-import com.jitrace.app.web.console.input.SentFile;
+import com.jitrace.app.web.console.input.UploadedFormFile;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -18,7 +18,7 @@ public final class AttachmentForm {
     private String supplier = "";
     private String hash = "";
     private String name = "";
-    private @Nullable SentFile file;
+    private @Nullable UploadedFormFile file;
 
     void keep(String storedHash, String fileName) {
         hash = storedHash;
@@ -106,11 +106,11 @@ public final class AttachmentForm {
         this.name = Objects.requireNonNullElse(name, "");
     }
 
-    public @Nullable SentFile getFile() {
+    public @Nullable UploadedFormFile getFile() {
         return file;
     }
 
-    public void setFile(@Nullable SentFile file) {
+    public void setFile(@Nullable UploadedFormFile file) {
         this.file = file;
     }
 }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.attachment;
 
-import com.jitrace.app.goods.media.TakingFiles;
+import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.attachment.AttachmentRow;
 import com.jitrace.app.supply.attachment.AttachmentService;
-import com.jitrace.app.table.ListOutcome;
-import com.jitrace.app.web.console.input.SentFile;
+import com.jitrace.app.table.SaveResult;
+import com.jitrace.app.web.console.input.UploadedFormFile;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
@@ -25,7 +25,7 @@ public class AttachmentsPage {
     private final AttachmentService attachmentService;
     private final AttachmentReader attachmentReader;
     private final AttachmentChoices choices;
-    private final TakingFiles takingFiles;
+    private final MediaUploadService mediaUploadService;
     private final Shell shell;
 
     @Inject
@@ -33,12 +33,12 @@ public class AttachmentsPage {
             AttachmentService attachmentService,
             AttachmentReader attachmentReader,
             AttachmentChoices choices,
-            TakingFiles takingFiles,
+            MediaUploadService mediaUploadService,
             Shell shell) {
         this.attachmentService = attachmentService;
         this.attachmentReader = attachmentReader;
         this.choices = choices;
-        this.takingFiles = takingFiles;
+        this.mediaUploadService = mediaUploadService;
         this.shell = shell;
     }
 
@@ -54,12 +54,12 @@ public class AttachmentsPage {
 
     /** The file is stored first, so that a refused form does not lose it. */
     public @Nullable String attach() throws IOException {
-        SentFile file = form.getFile();
+        UploadedFormFile file = form.getFile();
         if (file != null) {
             try (InputStream in = file.getInputStream()) {
-                switch (takingFiles.takeDocument(in)) {
-                    case TakingFiles.Taken taken -> form.keep(taken.hash(), file.getName());
-                    case TakingFiles.NotTaken why -> {
+                switch (mediaUploadService.takeDocument(in)) {
+                    case MediaUploadService.Taken taken -> form.keep(taken.hash(), file.getName());
+                    case MediaUploadService.NotTaken why -> {
                         return shell.refuseAt("document", shell.say(why.reason(), why.megabytesMax()));
                     }
                 }
@@ -75,13 +75,13 @@ public class AttachmentsPage {
         return tell(attachmentService.attach(choices.party(), form.request()));
     }
 
-    private @Nullable String tell(ListOutcome outcome) {
+    private @Nullable String tell(SaveResult outcome) {
         return switch (outcome) {
-            case ListOutcome.Stored stored ->
+            case SaveResult.Stored stored ->
                 shell.go(
                         "attachments?party=" + choices.party(),
                         stored.added() > 0 ? "attachment.attached" : "attachment.known");
-            case ListOutcome.NotStored not ->
+            case SaveResult.NotStored not ->
                 shell.refuse(not.faults().getFirst().in(shell.text()));
         };
     }

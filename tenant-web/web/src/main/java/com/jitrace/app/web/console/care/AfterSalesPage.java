@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.care;
 
-import com.jitrace.app.consumer.service.AppointingWorkshops;
 import com.jitrace.app.consumer.service.CareRefusal;
-import com.jitrace.app.consumer.service.OfferingWarranties;
+import com.jitrace.app.consumer.service.WarrantyService;
+import com.jitrace.app.consumer.service.WorkshopService;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -15,55 +15,57 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class AfterSalesPage {
-    private final OfferingWarranties offering;
-    private final AppointingWorkshops appointing;
+    private final WarrantyService warrantyService;
+    private final WorkshopService workshopService;
     private final Shell shell;
-    private @Nullable List<OfferingWarranties.OfferedWarranty> warranties;
-    private @Nullable List<AppointingWorkshops.WorkshopChoice> partners;
+    private @Nullable List<WarrantyService.OfferedWarranty> warranties;
+    private @Nullable List<WorkshopService.WorkshopChoice> partners;
     private String product = "";
     private String months = "";
     private String terms = "";
     private String partner = "";
 
     @Inject
-    AfterSalesPage(OfferingWarranties offering, AppointingWorkshops appointing, Shell shell) {
-        this.offering = offering;
-        this.appointing = appointing;
+    AfterSalesPage(WarrantyService warrantyService, WorkshopService workshopService, Shell shell) {
+        this.warrantyService = warrantyService;
+        this.workshopService = workshopService;
         this.shell = shell;
     }
 
-    public List<OfferingWarranties.OfferedWarranty> warranties() {
+    public List<WarrantyService.OfferedWarranty> warranties() {
         if (warranties == null) {
-            warranties = offering.all();
+            warranties = warrantyService.all();
         }
         return warranties;
     }
 
-    public List<AppointingWorkshops.WorkshopChoice> partners() {
+    public List<WorkshopService.WorkshopChoice> partners() {
         if (partners == null) {
-            partners = appointing.all();
+            partners = workshopService.all();
         }
         return partners;
     }
 
-    public List<AppointingWorkshops.WorkshopChoice> workshops() {
+    public List<WorkshopService.WorkshopChoice> workshops() {
         return partners().stream()
-                .filter(AppointingWorkshops.WorkshopChoice::appointed)
+                .filter(WorkshopService.WorkshopChoice::appointed)
                 .toList();
     }
 
     public @Nullable String offer() {
         return months.strip().matches("[0-9]{1,4}")
-                ? told(offering.offer(product, Integer.parseInt(months.strip()), terms), "aftersales.warranty-set")
+                ? told(
+                        warrantyService.offer(product, Integer.parseInt(months.strip()), terms),
+                        "aftersales.warranty-set")
                 : shell.refuseAt("months", shell.say(CareRefusal.MONTHS.textKey()));
     }
 
     public @Nullable String appoint() {
-        return told(appointing.appoint(partner), "aftersales.appointed");
+        return told(workshopService.appoint(partner), "aftersales.appointed");
     }
 
     public @Nullable String dismiss(String party) {
-        return told(appointing.dismiss(party), "aftersales.dismissed");
+        return told(workshopService.dismiss(party), "aftersales.dismissed");
     }
 
     private @Nullable String told(Optional<CareRefusal> refusal, String done) {

@@ -1,17 +1,17 @@
 package com.jitrace.app.web.console.care;
 
 import com.jitrace.app.consumer.service.CareRefusal;
-import com.jitrace.app.consumer.service.ReadingServiceBooks;
 import com.jitrace.app.consumer.service.ReplacementRecorder;
+import com.jitrace.app.consumer.service.ServiceBookService;
+import com.jitrace.app.consumer.service.ServiceBookViewService;
 import com.jitrace.app.consumer.service.ServiceEntry;
 import com.jitrace.app.consumer.service.Warranty;
-import com.jitrace.app.consumer.service.WritingServiceBooks;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 public class ServicePage {
     /** @param warning of a recall or a theft, or "" */
     public record ShownBook(
-            WritingServiceBooks.OpenBook book,
-            ReadingServiceBooks.ItemCare care,
+            ServiceBookService.OpenBook book,
+            ServiceBookViewService.ItemCare care,
             String product,
             String warning,
             String warranty,
@@ -51,9 +51,9 @@ public class ServicePage {
         }
     }
 
-    private final WritingServiceBooks writing;
-    private final ReadingServiceBooks reading;
-    private final Here here;
+    private final ServiceBookService serviceBookService;
+    private final ServiceBookViewService serviceBookViewService;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private final Clock clock;
     private final ReplacementRecorder replacements;
@@ -64,16 +64,16 @@ public class ServicePage {
 
     @Inject
     ServicePage(
-            WritingServiceBooks writing,
-            ReadingServiceBooks reading,
-            Here here,
+            ServiceBookService serviceBookService,
+            ServiceBookViewService serviceBookViewService,
+            PageAddress pageAddress,
             Shell shell,
             Clock clock,
             ReplacementRecorder replacements) {
         this.replacements = replacements;
-        this.writing = writing;
-        this.reading = reading;
-        this.here = here;
+        this.serviceBookService = serviceBookService;
+        this.serviceBookViewService = serviceBookViewService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
         this.clock = clock;
     }
@@ -89,20 +89,21 @@ public class ServicePage {
 
     public List<ShownBook> opened() {
         if (opened == null) {
-            opened = writing.open(here.text("code")).map(this::show).stream().toList();
+            opened = serviceBookService.open(pageAddress.text("code")).map(this::show).stream()
+                    .toList();
         }
         return opened;
     }
 
-    private ShownBook show(WritingServiceBooks.OpenBook book) {
+    private ShownBook show(ServiceBookService.OpenBook book) {
         Verdict verdict = book.item().verdict();
-        Wording wording = new Wording(verdict, shell.text());
-        ReadingServiceBooks.ItemCare care =
-                reading.read(book.item(), shell.text().language());
+        VerdictWording wording = new VerdictWording(verdict, shell.text());
+        ServiceBookViewService.ItemCare care =
+                serviceBookViewService.read(book.item(), shell.text().language());
         return new ShownBook(
                 book,
                 care,
-                verdict.productAsReleased().map(ProductData::name).orElse(here.text("code")),
+                verdict.productAsReleased().map(ProductData::name).orElse(pageAddress.text("code")),
                 book.item().isStolen() || verdict.recall().isPresent()
                         ? wording.recorded() + " " + wording.advice()
                         : "",
@@ -112,7 +113,7 @@ public class ServicePage {
                 replacements.sourcesOfNewParts(book));
     }
 
-    private String sentence(Warranty warranty, Wording wording) {
+    private String sentence(Warranty warranty, VerdictWording wording) {
         return String.join(
                 " ",
                 shell.say(
@@ -134,18 +135,18 @@ public class ServicePage {
             return shell.refuseAt("day", shell.say(CareRefusal.DAY.textKey()));
         }
         return told(
-                writing.write(here.text("code"), ServiceEntry.ServiceKind.valueOf(kind), when, words),
+                serviceBookService.write(pageAddress.text("code"), ServiceEntry.ServiceKind.valueOf(kind), when, words),
                 "service.written");
     }
 
     public @Nullable String withdraw(String id) {
-        return told(writing.withdraw(here.text("code"), id), "service.withdrawn");
+        return told(serviceBookService.withdraw(pageAddress.text("code"), id), "service.withdrawn");
     }
 
     private @Nullable String told(Optional<CareRefusal> refusal, String done) {
         return refusal.isPresent()
                 ? shell.refuse(shell.say(refusal.get().textKey()))
-                : shell.go("service?code=" + here.encoded(here.text("code")), done);
+                : shell.go("service?code=" + pageAddress.encoded(pageAddress.text("code")), done);
     }
 
     public String getKind() {

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.cases;
 
-import com.jitrace.app.channel.casework.CaseOutcome;
-import com.jitrace.app.channel.question.AnsweringBrands;
+import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.channel.question.BrandQuestion;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.channel.question.QuestionAnswerService;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -15,28 +15,28 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class BrandQuestionList {
-    private final AnsweringBrands answering;
-    private final Here here;
+    private final QuestionAnswerService questionAnswerService;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private @Nullable List<BrandQuestion> questions;
 
     @Inject
-    BrandQuestionList(AnsweringBrands answering, Here here, Shell shell) {
-        this.answering = answering;
-        this.here = here;
+    BrandQuestionList(QuestionAnswerService questionAnswerService, PageAddress pageAddress, Shell shell) {
+        this.questionAnswerService = questionAnswerService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     public List<BrandQuestion> all() {
         if (questions == null) {
-            questions = answering.all(0);
+            questions = questionAnswerService.all(0);
         }
         return questions;
     }
 
     public @Nullable String reply(String id) {
-        CaseOutcome outcome = answering.answer(id, here.text("words-" + id));
-        return outcome == CaseOutcome.DONE
+        CaseStepResult outcome = questionAnswerService.answer(id, pageAddress.text("words-" + id));
+        return outcome == CaseStepResult.DONE
                 ? shell.go("questions", "questions.answered")
                 : shell.refuse(outcome.in(shell.text()));
     }

@@ -9,8 +9,8 @@ import com.jitrace.app.channel.casefacts.CaseItems;
 import com.jitrace.app.channel.casefacts.DayChecks;
 import com.jitrace.app.channel.casework.CaseEntry;
 import com.jitrace.app.channel.casework.CaseFile;
-import com.jitrace.app.channel.casework.CaseOutcome;
-import com.jitrace.app.channel.casework.ReadingCases;
+import com.jitrace.app.channel.casework.CaseStepResult;
+import com.jitrace.app.channel.casework.CaseViewService;
 import com.jitrace.app.channel.evidence.EvidenceChoice;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportStatus;
@@ -18,7 +18,7 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.ListAddress;
 import com.jitrace.app.web.console.list.RowSource;
@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class CasePage {
-    private final ReadingCases cases;
+    private final CaseViewService caseViewService;
     private final CurrentUser user;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private @Nullable Optional<CaseFile> file;
     private @Nullable CaseItems items;
@@ -45,15 +45,15 @@ public class CasePage {
     private @Nullable ListRows<ProblemReport> reports;
 
     @Inject
-    CasePage(ReadingCases cases, CurrentUser user, Here here, Shell shell) {
-        this.cases = cases;
+    CasePage(CaseViewService caseViewService, CurrentUser user, PageAddress pageAddress, Shell shell) {
+        this.caseViewService = caseViewService;
         this.user = user;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     public long id() {
-        return here.number("id", 0);
+        return pageAddress.number("id", 0);
     }
 
     public boolean isFound() {
@@ -62,7 +62,7 @@ public class CasePage {
 
     private Optional<CaseFile> found() {
         if (file == null) {
-            file = cases.find(id());
+            file = caseViewService.find(id());
         }
         return file;
     }
@@ -112,37 +112,40 @@ public class CasePage {
     }
 
     public String tab() {
-        return tabs().contains(here.text("tab")) ? here.text("tab") : tabs().getFirst();
+        return tabs().contains(pageAddress.text("tab")) ? pageAddress.text("tab") : tabs().getFirst();
     }
 
     public CaseItems items() {
         if (items == null) {
-            items = cases.of(id(), CaseFactQueries::items).orElseThrow();
+            items = caseViewService.of(id(), CaseFactQueries::items).orElseThrow();
         }
         return items;
     }
 
     public List<DayChecks> checks() {
         if (checks == null) {
-            checks = cases.of(id(), CaseFactQueries::checks).orElseThrow();
+            checks = caseViewService.of(id(), CaseFactQueries::checks).orElseThrow();
         }
         return checks;
     }
 
     public String territory() {
         if (territory == null) {
-            territory = cases.of(id(), facts -> facts.territory(shell.text())).orElseThrow();
+            territory = caseViewService
+                    .of(id(), facts -> facts.territory(shell.text()))
+                    .orElseThrow();
         }
         return territory;
     }
 
     public RowSource<ProblemReport> reportRows() {
-        return query -> cases.page(id(), query).orElseThrow();
+        return query -> caseViewService.page(id(), query).orElseThrow();
     }
 
     public ListRows<ProblemReport> reports() {
         if (reports == null) {
-            reports = cases.page(id(), tab().equals("reports") ? ListAddress.mainQuery(here) : ListQuery.FIRST_PAGE)
+            reports = caseViewService
+                    .page(id(), tab().equals("reports") ? ListAddress.mainQuery(pageAddress) : ListQuery.FIRST_PAGE)
                     .orElseThrow();
         }
         return reports;
@@ -169,8 +172,8 @@ public class CasePage {
 
     /** Goes to the case again with a message, or stays and says what to correct. */
     @Nullable
-    String after(CaseOutcome outcome, String message, Object... values) {
-        return outcome == CaseOutcome.DONE
+    String after(CaseStepResult outcome, String message, Object... values) {
+        return outcome == CaseStepResult.DONE
                 ? shell.go("case?id=" + id() + "&tab=" + tab(), message, values)
                 : shell.refuse(outcome.in(shell.text()));
     }

@@ -2,9 +2,9 @@ package com.jitrace.app.web.console.catalogue;
 
 import com.jitrace.app.goods.catalogue.BrandColour;
 import com.jitrace.app.goods.catalogue.BrandLook;
+import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.BrandText;
 import com.jitrace.app.goods.catalogue.PageBlock;
-import com.jitrace.app.goods.catalogue.PresentingBrand;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
@@ -34,7 +34,7 @@ public class BrandWordsPage {
             "MISTYPED",
             "UNAVAILABLE");
 
-    private final PresentingBrand presenting;
+    private final BrandPresentationService brandPresentationService;
     private final Shell shell;
     private final List<String> order = new ArrayList<>();
     private String greeting = "";
@@ -45,21 +45,21 @@ public class BrandWordsPage {
     private boolean territoryHidden;
 
     @Inject
-    BrandWordsPage(PresentingBrand presenting, Shell shell) {
-        this.presenting = presenting;
+    BrandWordsPage(BrandPresentationService brandPresentationService, Shell shell) {
+        this.brandPresentationService = brandPresentationService;
         this.shell = shell;
     }
 
     @PostConstruct
     void begin() {
-        BrandText text = presenting.all().getOrDefault(language().tag(), BrandText.NONE);
+        BrandText text = brandPresentationService.all().getOrDefault(language().tag(), BrandText.NONE);
         greeting = text.greeting();
         care = text.care();
         link = text.link();
-        BrandLook look = presenting.look();
+        BrandLook look = brandPresentationService.look();
         colour = look.colour().hex();
         accent = look.accent().hex();
-        territoryHidden = presenting.hidesTerritories();
+        territoryHidden = brandPresentationService.hidesTerritories();
         look.blocks().forEach(block -> order.add(block.name()));
     }
 
@@ -69,7 +69,7 @@ public class BrandWordsPage {
 
     /** The languages that have a text. */
     public List<Language> written() {
-        return presenting.all().entrySet().stream()
+        return brandPresentationService.all().entrySet().stream()
                 .filter(one -> !one.getValue().isEmpty())
                 .map(one -> new Language(one.getKey()))
                 .toList();
@@ -92,13 +92,14 @@ public class BrandWordsPage {
         if (BrandColour.read(colour).isEmpty() || BrandColour.read(accent).isEmpty()) {
             return shell.refuse(shell.say("brand-page.colour-bad"));
         }
-        List<String> faults = presenting.keep(Map.of(language().tag(), new BrandText(greeting, care, link)));
+        List<String> faults =
+                brandPresentationService.keep(Map.of(language().tag(), new BrandText(greeting, care, link)));
         if (!faults.isEmpty()) {
             faults.forEach(fault -> shell.refuse(shell.say(fault, BrandText.CHARACTERS_MAX)));
             return null;
         }
-        presenting.keep(presenting.look().with(colour, accent, String.join(",", order)));
-        presenting.hideTerritories(territoryHidden);
+        brandPresentationService.keep(brandPresentationService.look().with(colour, accent, String.join(",", order)));
+        brandPresentationService.hideTerritories(territoryHidden);
         return shell.go("brand?tab=" + language().tag(), "brand-page.saved");
     }
 

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.catalogue;
 
-import com.jitrace.app.goods.catalogue.Media;
 import com.jitrace.app.goods.catalogue.ProductForm;
-import com.jitrace.app.goods.media.TakingFiles;
-import com.jitrace.app.goods.media.kind.Kind;
-import com.jitrace.app.text.Amount;
+import com.jitrace.app.goods.catalogue.ProductMediaLink;
+import com.jitrace.app.goods.media.MediaUploadService;
+import com.jitrace.app.goods.media.kind.MediaKind;
+import com.jitrace.app.text.ByteSizeFormat;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 public class FileRow implements Serializable {
     private static final long serialVersionUID = 1L;
     private final String hash;
-    private final Kind kind;
+    private final MediaKind kind;
     private final long bytes;
     private String title;
     private String language;
 
-    private FileRow(String hash, Kind kind, long bytes, String title, String language) {
+    private FileRow(String hash, MediaKind kind, long bytes, String title, String language) {
         this.hash = hash;
         this.kind = kind;
         this.bytes = bytes;
@@ -25,11 +25,11 @@ public class FileRow implements Serializable {
         this.language = language;
     }
 
-    static FileRow of(Media media) {
+    static FileRow of(ProductMediaLink media) {
         return new FileRow(media.sha256(), media.kind(), media.bytes(), media.title(), media.language());
     }
 
-    static FileRow of(TakingFiles.Taken taken, String title, String language) {
+    static FileRow of(MediaUploadService.Taken taken, String title, String language) {
         return new FileRow(taken.hash(), taken.kind(), taken.bytes(), title, language);
     }
 
@@ -43,7 +43,7 @@ public class FileRow implements Serializable {
 
     /** Kind and size: "PDF, 120 kB". */
     public String getWhat() {
-        return kind.label() + ", " + Amount.ofBytes(bytes);
+        return kind.label() + ", " + ByteSizeFormat.ofBytes(bytes);
     }
 
     public String getTitle() {

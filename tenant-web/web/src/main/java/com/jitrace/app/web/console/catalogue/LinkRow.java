@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.catalogue;
 
-import com.jitrace.app.goods.catalogue.Link;
+import com.jitrace.app.goods.catalogue.BrandLink;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 /** A row for an additional link in the product form. */
 public class LinkRow implements Serializable {
     private static final long serialVersionUID = 1L;
-    private String type = Link.TYPES.get(0);
+    private String type = BrandLink.TYPES.get(0);
     private String language = "en";
     private String title = "";
     private String address = "";
 
-    static LinkRow of(Link link) {
+    static LinkRow of(BrandLink link) {
         LinkRow row = new LinkRow();
         row.type = link.type();
         row.language = link.language();

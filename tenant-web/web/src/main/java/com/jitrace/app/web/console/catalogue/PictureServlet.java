@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.catalogue;
 
 import com.jitrace.app.goods.media.Picture;
-import com.jitrace.app.goods.media.Pictures;
+import com.jitrace.app.goods.media.PictureService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
@@ -19,19 +19,19 @@ import java.util.Optional;
 public class PictureServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient Pictures pictures;
+    private final transient PictureService pictureService;
     private final transient CurrentUser user;
 
     @Inject
-    public PictureServlet(Pictures pictures, CurrentUser user) {
-        this.pictures = pictures;
+    public PictureServlet(PictureService pictureService, CurrentUser user) {
+        this.pictureService = pictureService;
         this.user = user;
     }
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Optional<Picture> picture = Optional.ofNullable(request.getParameter("hash"))
-                .flatMap(hash -> pictures.find(user.required().organisation(), hash));
+                .flatMap(hash -> pictureService.find(user.required().organisation(), hash));
         if (picture.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
             return;

@@ -1,23 +1,23 @@
 package com.jitrace.app.web.console.catalogue;
 
 import com.jitrace.app.extension.LabelledValue;
-import com.jitrace.app.goods.catalogue.Catalogue;
-import com.jitrace.app.goods.catalogue.DescribingProducts;
+import com.jitrace.app.goods.catalogue.BrandLink;
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.goods.catalogue.Link;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductData;
-import com.jitrace.app.goods.catalogue.ProductDrafts;
-import com.jitrace.app.goods.catalogue.ProductDrafts.StaffFields;
+import com.jitrace.app.goods.catalogue.ProductDraftService;
+import com.jitrace.app.goods.catalogue.ProductDraftService.StaffFields;
 import com.jitrace.app.goods.catalogue.ProductFields;
 import com.jitrace.app.goods.catalogue.ProductForm;
-import com.jitrace.app.goods.catalogue.Translation;
+import com.jitrace.app.goods.catalogue.ProductService;
+import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.form.AttributeForm;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.console.layout.Submissions;
+import com.jitrace.app.web.console.layout.SubmissionList;
 import jakarta.faces.view.ViewScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -40,16 +40,16 @@ public class ProductPage implements Serializable {
     private static final int EMPTY_VENDORS = 1;
 
     @Inject
-    private Catalogue catalogue;
+    private ProductCatalogue productCatalogue;
 
     @Inject
-    private DescribingProducts describing;
+    private ProductService productService;
 
     @Inject
-    private PicturesForm pictures;
+    private PicturesBean pictures;
 
     @Inject
-    private FilesForm files;
+    private FilesBean files;
 
     @Inject
     private ProductFields fields;
@@ -58,13 +58,13 @@ public class ProductPage implements Serializable {
     private CurrentUser user;
 
     @Inject
-    private Submissions submissions;
+    private SubmissionList submissionList;
 
     @Inject
     private Shell shell;
 
     @Inject
-    private ProductDrafts drafts;
+    private ProductDraftService productDraftService;
 
     private String id = "";
     private String gtin = "";
@@ -93,19 +93,19 @@ public class ProductPage implements Serializable {
         if (!vendors.isEmpty()) {
             return;
         }
-        Optional<Product> known = catalogue.find(user.required().organisation(), id);
+        Optional<Product> known = productCatalogue.find(user.required().organisation(), id);
         published = known.isPresent();
         gtin = known.map(Product::gtin).orElse(shell.parameter("draft"));
-        Optional<ProductData> draft = isEditing() ? drafts.find(gtin) : Optional.empty();
+        Optional<ProductData> draft = isEditing() ? productDraftService.find(gtin) : Optional.empty();
         drafted = draft.isPresent() ? gtin : "";
         StaffFields stored = new StaffFields(
                 known.map(Product::sku).orElse(""), known.map(Product::unit).orElse(""));
-        StaffFields shown = draft.isPresent() ? drafts.staffFields(gtin, stored) : stored;
+        StaffFields shown = draft.isPresent() ? productDraftService.staffFields(gtin, stored) : stored;
         sku = shown.sku();
         unit = shown.unit();
         draft.or(() -> known.map(Product::sheet)).ifPresent(this::show);
         if (gtin.isEmpty() && !shell.parameter("example").isEmpty()) {
-            gtin = describing.firstGtin();
+            gtin = productService.firstGtin();
             name = shell.say("first.example.name");
             description = shell.say("first.example.description");
             signs = shell.say("first.example.sign");
@@ -136,7 +136,7 @@ public class ProductPage implements Serializable {
         Language.ofTag(tag)
                 .filter(language ->
                         translations.stream().noneMatch(row -> row.getLanguage().equals(language)))
-                .ifPresent(language -> translations.add(new TranslationRow(language, Translation.NONE)));
+                .ifPresent(language -> translations.add(new TranslationRow(language, ProductTexts.NONE)));
     }
 
     public void addLink() {
@@ -147,39 +147,40 @@ public class ProductPage implements Serializable {
 
     /** Link types of the GS1 Web vocabulary, by their names in this language. */
     public List<TypeChoice> linkTypes() {
-        return Link.TYPES.stream()
+        return BrandLink.TYPES.stream()
                 .map(type -> new TypeChoice(type, shell.say("link.type." + type)))
                 .toList();
     }
 
     public @Nullable String save() {
-        return send(describing::take, described -> {
-            drafts.discard(drafted);
-            boolean newUnit = describing.setUnit(gtin, unit);
+        return send(productService::take, described -> {
+            productDraftService.discard(drafted);
+            boolean newUnit = productService.setUnit(gtin, unit);
             String withoutVersion =
-                    describing.setSku(gtin, sku) || newUnit ? "product.sku-saved" : "products.nothing-new";
+                    productService.setSku(gtin, sku) || newUnit ? "product.sku-saved" : "products.nothing-new";
             return shell.go("products", described.products() > 0 ? "product.saved" : withoutVersion, name.strip());
         });
     }
 
     /** Keeps the form as a draft, and opens that with its preview. */
     public @Nullable String keep() {
-        return send(describing::keepAsDraft, kept -> {
+        return send(productService::keepAsDraft, kept -> {
             String now = Gtin.read(gtin).orElseThrow().value();
-            drafts.setStaffFields(now, new StaffFields(sku, unit));
+            productDraftService.setStaffFields(now, new StaffFields(sku, unit));
             if (!now.equals(drafted)) {
-                drafts.discard(drafted);
+                productDraftService.discard(drafted);
             }
             return shell.go(published ? "product?tab=change&id=" + id : "product?draft=" + now, "draft.kept");
         });
     }
 
     private @Nullable String send(
-            BiFunction<ProductForm, Map<String, Translation>, DescribingProducts.Import> use,
-            Function<DescribingProducts.Described, String> next) {
+            BiFunction<ProductForm, Map<String, ProductTexts>, ProductService.Import> use,
+            Function<ProductService.Described, String> next) {
         // also uploads a file that was chosen but not added yet
         boolean complete = pictures.finish() & files.finish();
-        Optional<FieldFault> skuFault = catalogue.skuFault(user.required().organisation(), gtin, sku);
+        Optional<FieldFault> skuFault =
+                productCatalogue.skuFault(user.required().organisation(), gtin, sku);
         skuFault.ifPresent(fault -> shell.refuseAt("sku", fault.in(shell.text())));
         Optional<FieldFault> unitFault = Product.unitFault(unit);
         unitFault.ifPresent(fault -> shell.refuseAt("unit", fault.in(shell.text())));
@@ -196,15 +197,15 @@ public class ProductPage implements Serializable {
                 vendors.stream().map(VendorRow::draft).toList(),
                 links.stream().map(LinkRow::draft).toList(),
                 files.drafts());
-        DescribingProducts.Import outcome = use.apply(
+        ProductService.Import outcome = use.apply(
                 draft,
                 translations.stream()
                         .collect(Collectors.toMap(row -> row.getLanguage().tag(), TranslationRow::words)));
-        if (outcome instanceof DescribingProducts.Faulty faulty) {
+        if (outcome instanceof ProductService.Faulty faulty) {
             faulty.problems().forEach(problem -> shell.refuseAt(field(problem.field()), sentence(problem)));
             return null;
         }
-        return next.apply((DescribingProducts.Described) outcome);
+        return next.apply((ProductService.Described) outcome);
     }
 
     private static String field(String column) {
@@ -259,9 +260,9 @@ public class ProductPage implements Serializable {
     public List<VersionRow> versions() {
         return !published
                 ? List.of()
-                : describing.versions(id).stream()
+                : productService.versions(id).stream()
                         .map(version -> {
-                            Submissions.Row sent = submissions.of(version.outboxId());
+                            SubmissionList.Row sent = submissionList.of(version.outboxId());
                             return new VersionRow(
                                     version.version(),
                                     shell.minute(version.writtenAt()),

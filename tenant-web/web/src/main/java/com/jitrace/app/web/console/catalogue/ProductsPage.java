@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.catalogue;
 
-import com.jitrace.app.goods.catalogue.ProductDrafts;
+import com.jitrace.app.goods.catalogue.ProductDraftService;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -11,19 +11,19 @@ import jakarta.inject.Named;
 @RequestScoped
 public class ProductsPage {
 
-    private final ProductDrafts drafts;
+    private final ProductDraftService productDraftService;
 
     private final Shell shell;
 
     @Inject
-    ProductsPage(ProductDrafts drafts, Shell shell) {
-        this.drafts = drafts;
+    ProductsPage(ProductDraftService productDraftService, Shell shell) {
+        this.productDraftService = productDraftService;
 
         this.shell = shell;
     }
 
     public String discard(String gtin) {
-        drafts.discard(gtin);
+        productDraftService.discard(gtin);
         return shell.go("products", "draft.discarded");
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.catalogue;
 
-import com.jitrace.app.goods.catalogue.Translation;
+import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.text.Language;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ public final class TranslationRow implements Serializable {
     private String description;
     private String signs;
 
-    TranslationRow(Language language, Translation words) {
+    TranslationRow(Language language, ProductTexts words) {
         this.language = language;
         name = words.name();
         description = words.description();
@@ -27,22 +27,22 @@ public final class TranslationRow implements Serializable {
     }
 
     /** A row for each language of the console, and for each further one that has words. */
-    static List<TranslationRow> of(Map<String, Translation> translations) {
+    static List<TranslationRow> of(Map<String, ProductTexts> translations) {
         return Stream.concat(
                         Language.CONSOLE.stream(),
                         translations.keySet().stream().sorted().map(Language::new))
                 .distinct()
                 .map(language ->
-                        new TranslationRow(language, translations.getOrDefault(language.tag(), Translation.NONE)))
+                        new TranslationRow(language, translations.getOrDefault(language.tag(), ProductTexts.NONE)))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    Translation words() {
-        return new Translation(name, description, signs.lines().toList());
+    ProductTexts words() {
+        return new ProductTexts(name, description, signs.lines().toList());
     }
 
     public boolean isFilled() {
-        return !words().equals(Translation.NONE);
+        return !words().equals(ProductTexts.NONE);
     }
 
     public Language getLanguage() {

@@ -3,11 +3,11 @@ package com.jitrace.app.web.console.connection;
 import com.jitrace.app.exchange.webhook.ChatForm;
 import com.jitrace.app.exchange.webhook.ChatFormat;
 import com.jitrace.app.exchange.webhook.ChatSettings;
-import com.jitrace.app.exchange.webhook.ManagingWebhooks;
 import com.jitrace.app.exchange.webhook.Webhook;
+import com.jitrace.app.exchange.webhook.WebhookService;
 import com.jitrace.app.organisation.notification.NotificationTopic;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -30,16 +30,16 @@ public class ChatEditor {
     private String language = "";
     private final Map<NotificationTopic, Boolean> topics = new EnumMap<>(NotificationTopic.class);
 
-    private final ManagingWebhooks managing;
+    private final WebhookService webhookService;
     private final ConnectionsPage page;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    ChatEditor(ManagingWebhooks managing, ConnectionsPage page, Here here, Shell shell) {
-        this.managing = managing;
+    ChatEditor(WebhookService webhookService, ConnectionsPage page, PageAddress pageAddress, Shell shell) {
+        this.webhookService = webhookService;
         this.page = page;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -92,18 +92,18 @@ public class ChatEditor {
                         allTopics().stream()
                                 .filter(topic -> topics.getOrDefault(topic, false))
                                 .toList()));
-        String id = here.text("id");
+        String id = pageAddress.text("id");
         if (!id.isEmpty()) {
-            Optional<ManagingWebhooks.NotSaved> fault = managing.change(id, form);
+            Optional<WebhookService.NotSaved> fault = webhookService.change(id, form);
             return fault.isPresent() ? refuse(fault.get()) : shell.go("connections?id=" + id, "webhook.chat-saved");
         }
-        return switch (managing.add(form)) {
-            case ManagingWebhooks.NotSaved not -> refuse(not);
-            case ManagingWebhooks.Added added -> shell.go("connections?id=" + added.id(), "webhook.chat-saved");
+        return switch (webhookService.add(form)) {
+            case WebhookService.NotSaved not -> refuse(not);
+            case WebhookService.Added added -> shell.go("connections?id=" + added.id(), "webhook.chat-saved");
         };
     }
 
-    private @Nullable String refuse(ManagingWebhooks.NotSaved not) {
+    private @Nullable String refuse(WebhookService.NotSaved not) {
         return shell.refuseAt(not.field(), shell.say(not.code()));
     }
 

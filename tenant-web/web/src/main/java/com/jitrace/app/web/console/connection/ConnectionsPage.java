@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.connection;
 
 import com.jitrace.app.exchange.webhook.ChatSettings;
-import com.jitrace.app.exchange.webhook.ListingWebhooks;
 import com.jitrace.app.exchange.webhook.LoggedMessage;
-import com.jitrace.app.exchange.webhook.ResendingMessages;
 import com.jitrace.app.exchange.webhook.Webhook;
 import com.jitrace.app.exchange.webhook.WebhookAttempt;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.exchange.webhook.WebhookLogService;
+import com.jitrace.app.exchange.webhook.WebhookResendService;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
@@ -23,24 +23,28 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class ConnectionsPage {
-    private @Nullable List<ListingWebhooks.Listed> rows;
+    private @Nullable List<WebhookLogService.Listed> rows;
     private boolean offered;
-    private final ListingWebhooks listing;
-    private final ResendingMessages resending;
-    private final Here here;
+    private final WebhookLogService webhookLogService;
+    private final WebhookResendService webhookResendService;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    ConnectionsPage(ListingWebhooks listing, ResendingMessages resending, Here here, Shell shell) {
-        this.listing = listing;
-        this.resending = resending;
-        this.here = here;
+    ConnectionsPage(
+            WebhookLogService webhookLogService,
+            WebhookResendService webhookResendService,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.webhookLogService = webhookLogService;
+        this.webhookResendService = webhookResendService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     @PostConstruct
     void begin() {
-        offered = listing.isOffered();
+        offered = webhookLogService.isOffered();
     }
 
     public boolean isOffered() {
@@ -48,29 +52,29 @@ public class ConnectionsPage {
     }
 
     /** With an id in the address, only that one. */
-    public List<ListingWebhooks.Listed> rows() {
+    public List<WebhookLogService.Listed> rows() {
         if (!offered) {
             return List.of();
         }
         if (rows == null) {
-            rows = here.text("id").isEmpty()
-                    ? listing.all()
-                    : listing.find(here.text("id")).stream().toList();
+            rows = pageAddress.text("id").isEmpty()
+                    ? webhookLogService.all()
+                    : webhookLogService.find(pageAddress.text("id")).stream().toList();
         }
         return rows;
     }
 
     public List<Webhook> chosen() {
-        return here.text("id").isEmpty()
+        return pageAddress.text("id").isEmpty()
                 ? List.of()
-                : rows().stream().map(ListingWebhooks.Listed::webhook).toList();
+                : rows().stream().map(WebhookLogService.Listed::webhook).toList();
     }
 
     public RowSource<LoggedMessage> log() {
-        return query -> listing.log(
-                here.text("id"),
+        return query -> webhookLogService.log(
+                pageAddress.text("id"),
                 Stream.of(LoggedMessage.State.values())
-                        .filter(state -> state.name().equals(here.text("state")))
+                        .filter(state -> state.name().equals(pageAddress.text("state")))
                         .findFirst(),
                 query);
     }
@@ -125,7 +129,7 @@ public class ConnectionsPage {
     }
 
     public @Nullable String test(String id) {
-        Optional<WebhookAttempt> attempt = resending.test(id);
+        Optional<WebhookAttempt> attempt = webhookResendService.test(id);
         reload();
         if (attempt.isEmpty()) {
             return shell.refuse(shell.say("webhook.unknown"));
@@ -136,11 +140,11 @@ public class ConnectionsPage {
     }
 
     public @Nullable String replay(String message) {
-        return queued(here.text("id"), resending.replay(here.text("id"), message));
+        return queued(pageAddress.text("id"), webhookResendService.replay(pageAddress.text("id"), message));
     }
 
     public @Nullable String replayUndelivered(String id) {
-        return queued(id, resending.replayUndelivered(id));
+        return queued(id, webhookResendService.replayUndelivered(id));
     }
 
     private @Nullable String queued(String id, Optional<Long> count) {

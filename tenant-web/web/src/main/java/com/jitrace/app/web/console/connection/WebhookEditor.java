@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.connection;
 
-import com.jitrace.app.exchange.webhook.ManagingWebhooks;
 import com.jitrace.app.exchange.webhook.Webhook;
 import com.jitrace.app.exchange.webhook.WebhookForm;
-import com.jitrace.app.text.Spelling;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.exchange.webhook.WebhookService;
+import com.jitrace.app.text.SpellingNormaliser;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -22,16 +22,16 @@ public class WebhookEditor {
     private String url = "";
     private String types = "";
     private String secret = "";
-    private final ManagingWebhooks managing;
+    private final WebhookService webhookService;
     private final ConnectionsPage page;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    WebhookEditor(ManagingWebhooks managing, ConnectionsPage page, Here here, Shell shell) {
-        this.managing = managing;
+    WebhookEditor(WebhookService webhookService, ConnectionsPage page, PageAddress pageAddress, Shell shell) {
+        this.webhookService = webhookService;
         this.page = page;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -53,17 +53,17 @@ public class WebhookEditor {
         WebhookForm form = new WebhookForm(
                 label,
                 url,
-                Stream.of(Spelling.plain(types).split("[\\s,;、]+"))
+                Stream.of(SpellingNormaliser.plain(types).split("[\\s,;、]+"))
                         .filter(type -> !type.isEmpty())
                         .toList());
-        String id = here.text("id");
+        String id = pageAddress.text("id");
         if (!id.isEmpty()) {
-            Optional<ManagingWebhooks.NotSaved> fault = managing.change(id, form);
+            Optional<WebhookService.NotSaved> fault = webhookService.change(id, form);
             return fault.isPresent() ? refuse(fault.get()) : shell.go("connections?id=" + id, "webhook.saved");
         }
-        return switch (managing.add(form)) {
-            case ManagingWebhooks.NotSaved not -> refuse(not);
-            case ManagingWebhooks.Added added -> {
+        return switch (webhookService.add(form)) {
+            case WebhookService.NotSaved not -> refuse(not);
+            case WebhookService.Added added -> {
                 secret = added.secret();
                 page.reload();
                 yield null;
@@ -72,23 +72,23 @@ public class WebhookEditor {
     }
 
     public @Nullable String rotate() {
-        secret = managing.rotateSecret(here.text("id")).orElse("");
+        secret = webhookService.rotateSecret(pageAddress.text("id")).orElse("");
         return secret.isEmpty() ? unknown() : null;
     }
 
     public @Nullable String switchOn(String id) {
-        return managing.switchOn(id) ? shell.go("connections?id=" + id, "webhook.switched-on") : unknown();
+        return webhookService.switchOn(id) ? shell.go("connections?id=" + id, "webhook.switched-on") : unknown();
     }
 
     public @Nullable String switchOff(String id) {
-        return managing.switchOff(id) ? shell.go("connections?id=" + id, "webhook.switched-off") : unknown();
+        return webhookService.switchOff(id) ? shell.go("connections?id=" + id, "webhook.switched-off") : unknown();
     }
 
     public @Nullable String delete() {
-        return managing.delete(here.text("id")) ? shell.go("connections", "webhook.deleted") : unknown();
+        return webhookService.delete(pageAddress.text("id")) ? shell.go("connections", "webhook.deleted") : unknown();
     }
 
-    private @Nullable String refuse(ManagingWebhooks.NotSaved not) {
+    private @Nullable String refuse(WebhookService.NotSaved not) {
         return shell.refuseAt(not.field(), shell.say(not.code()));
     }
 

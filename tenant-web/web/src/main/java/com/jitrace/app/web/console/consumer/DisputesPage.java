@@ -1,20 +1,20 @@
 package com.jitrace.app.web.console.consumer;
 
-import com.jitrace.app.consumer.dispute.DecidingDisputes;
+import com.jitrace.app.consumer.dispute.DisputeDecisionService;
 import com.jitrace.app.consumer.dispute.DisputeStep;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Owner;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
-import com.jitrace.app.web.console.layout.WorkWaiting;
+import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -27,42 +27,42 @@ import org.jspecify.annotations.Nullable;
 /** Buyers who say that they bought an item new, and what the brand decides. */
 @Named
 @RequestScoped
-public class DisputesPage implements WorkWaiting {
-    private final DecidingDisputes deciding;
+public class DisputesPage implements TodoSource {
+    private final DisputeDecisionService disputeDecisionService;
     private final Shell shell;
-    private final Here here;
-    private @Nullable List<DecidingDisputes.DisputeFile> files;
+    private final PageAddress pageAddress;
+    private @Nullable List<DisputeDecisionService.DisputeFile> files;
 
     @Inject
-    DisputesPage(DecidingDisputes deciding, Shell shell, Here here) {
-        this.deciding = deciding;
+    DisputesPage(DisputeDecisionService disputeDecisionService, Shell shell, PageAddress pageAddress) {
+        this.disputeDecisionService = disputeDecisionService;
         this.shell = shell;
-        this.here = here;
+        this.pageAddress = pageAddress;
     }
 
-    public List<DecidingDisputes.DisputeFile> files() {
+    public List<DisputeDecisionService.DisputeFile> files() {
         if (files == null) {
-            files = deciding.page(number());
+            files = disputeDecisionService.page(number());
         }
         return files;
     }
 
     public int number() {
-        return here.text("page").matches("[0-9]{1,6}") ? Integer.parseInt(here.text("page")) : 0;
+        return pageAddress.text("page").matches("[0-9]{1,6}") ? Integer.parseInt(pageAddress.text("page")) : 0;
     }
 
     public boolean hasMore() {
-        return files().size() == DecidingDisputes.PAGE_ROWS;
+        return files().size() == DisputeDecisionService.PAGE_ROWS;
     }
 
-    public String product(DecidingDisputes.DisputeFile file) {
+    public String product(DisputeDecisionService.DisputeFile file) {
         return file.item().verdict().productAsReleased().map(ProductData::name).orElse("");
     }
 
     /** The evidence for or against the buyer. */
-    public String onRecord(DecidingDisputes.DisputeFile file) {
+    public String onRecord(DisputeDecisionService.DisputeFile file) {
         Verdict verdict = file.item().verdict();
-        Wording wording = new Wording(verdict, shell.text());
+        VerdictWording wording = new VerdictWording(verdict, shell.text());
         List<String> facts = new ArrayList<>();
         facts.add(
                 verdict.standing().status().equals(ItemState.RELEASED)
@@ -79,25 +79,25 @@ public class DisputesPage implements WorkWaiting {
     }
 
     /** Where the case stands, and what to do next. */
-    public String state(DecidingDisputes.DisputeFile file) {
+    public String state(DisputeDecisionService.DisputeFile file) {
         if (file.steps().isEmpty()) {
             return shell.say("disputes.state." + file.dispute().getDecision());
         }
-        Optional<Owner.Registration> registration =
-                file.item().verdict().owner().map(Owner::registration);
-        if (registration.filter(Owner.Registration::backedBySale).isPresent()) {
+        Optional<ItemOwnership.Registration> registration =
+                file.item().verdict().owner().map(ItemOwnership::registration);
+        if (registration.filter(ItemOwnership.Registration::backedBySale).isPresent()) {
             return shell.say("disputes.next.backed");
         }
         return shell.say(
                 "disputes.next." + file.steps().getFirst(),
                 registration
-                        .flatMap(Owner.Registration::voidableFrom)
+                        .flatMap(ItemOwnership.Registration::voidableFrom)
                         .map(shell::minute)
                         .orElse(""));
     }
 
     public @Nullable String open(String code) {
-        return told(deciding.open(code), "disputes.opened");
+        return told(disputeDecisionService.open(code), "disputes.opened");
     }
 
     /** @param row the step, a space, and the case's id */
@@ -109,10 +109,10 @@ public class DisputesPage implements WorkWaiting {
         if (step.isEmpty()) {
             return shell.refuse(shell.say("m.refused.NOTHING_TO_DO"));
         } else if (step.get() == DisputeStep.VOID
-                && here.text("confirmed-" + id).isEmpty()) {
+                && pageAddress.text("confirmed-" + id).isEmpty()) {
             return shell.refuse(shell.say("disputes.unconfirmed"));
         }
-        return told(deciding.decide(id, step.get()), "disputes.done." + step.get());
+        return told(disputeDecisionService.decide(id, step.get()), "disputes.done." + step.get());
     }
 
     private @Nullable String told(OwnerAnswer<?> answer, String done) {
@@ -126,7 +126,7 @@ public class DisputesPage implements WorkWaiting {
 
     @Override
     public List<Todo> forPerson(SignedIn who) {
-        long open = who.has(Role.BRAND_ADMIN) ? deciding.countOpen() : 0;
+        long open = who.has(Role.BRAND_ADMIN) ? disputeDecisionService.countOpen() : 0;
         return open == 0
                 ? List.of()
                 : List.of(new Todo(shell.say("disputes.waiting", open), "/console/disputes.xhtml"));

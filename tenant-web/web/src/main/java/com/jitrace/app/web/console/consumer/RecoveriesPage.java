@@ -1,18 +1,18 @@
 package com.jitrace.app.web.console.consumer;
 
-import com.jitrace.app.consumer.ownership.DecidingRecoveries;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.consumer.ownership.RecoveryCase;
+import com.jitrace.app.consumer.ownership.RecoveryDecisionService;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
-import com.jitrace.app.web.console.layout.WorkWaiting;
+import com.jitrace.app.web.console.layout.TodoSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -22,54 +22,54 @@ import org.jspecify.annotations.Nullable;
 /** Owners who lost their key and ask the brand for a new one. */
 @Named
 @RequestScoped
-public class RecoveriesPage implements WorkWaiting {
-    private final DecidingRecoveries deciding;
+public class RecoveriesPage implements TodoSource {
+    private final RecoveryDecisionService recoveryDecisionService;
     private final Shell shell;
-    private final Here here;
-    private @Nullable List<DecidingRecoveries.CaseFile> all;
+    private final PageAddress pageAddress;
+    private @Nullable List<RecoveryDecisionService.CaseFile> all;
 
     @Inject
-    RecoveriesPage(DecidingRecoveries deciding, Shell shell, Here here) {
-        this.here = here;
-        this.deciding = deciding;
+    RecoveriesPage(RecoveryDecisionService recoveryDecisionService, Shell shell, PageAddress pageAddress) {
+        this.pageAddress = pageAddress;
+        this.recoveryDecisionService = recoveryDecisionService;
         this.shell = shell;
     }
 
-    public List<DecidingRecoveries.CaseFile> all() {
+    public List<RecoveryDecisionService.CaseFile> all() {
         if (all == null) {
-            all = deciding.all();
+            all = recoveryDecisionService.all();
         }
         return all;
     }
 
-    public String product(DecidingRecoveries.CaseFile file) {
+    public String product(RecoveryDecisionService.CaseFile file) {
         return file.item().verdict().productAsReleased().map(ProductData::name).orElse("");
     }
 
     /** The evidence for or against the request. */
-    public String onRecord(DecidingRecoveries.CaseFile file) {
+    public String onRecord(RecoveryDecisionService.CaseFile file) {
         Verdict verdict = file.item().verdict();
 
-        return new Wording(verdict, shell.text()).recorded()
+        return new VerdictWording(verdict, shell.text()).recorded()
                 + (isHandedOn(file) ? " " + shell.say("recoveries.handed-on") : "");
     }
 
-    public boolean isHandedOn(DecidingRecoveries.CaseFile file) {
+    public boolean isHandedOn(RecoveryDecisionService.CaseFile file) {
         return file.item().verdict().events().stream()
                 .anyMatch(event -> event.act().equals("transfer"));
     }
 
     /** A seller keeps the hidden code and the receipt, so an item that was handed on needs a confirmation. */
     public @Nullable String announce(String id) {
-        if (here.text("confirmed-" + id).isEmpty()
+        if (pageAddress.text("confirmed-" + id).isEmpty()
                 && all().stream().anyMatch(file -> file.request().getId().equals(id) && isHandedOn(file))) {
             return shell.refuse(shell.say("disputes.unconfirmed"));
         }
-        return told(deciding.decide(id, true));
+        return told(recoveryDecisionService.decide(id, true));
     }
 
     public @Nullable String decline(String id) {
-        return told(deciding.decide(id, false));
+        return told(recoveryDecisionService.decide(id, false));
     }
 
     private @Nullable String told(OwnerAnswer<RecoveryCase.Stage> answer) {
@@ -86,7 +86,7 @@ public class RecoveriesPage implements WorkWaiting {
 
     @Override
     public List<Todo> forPerson(SignedIn who) {
-        long waiting = who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR) ? deciding.waiting() : 0;
+        long waiting = who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR) ? recoveryDecisionService.waiting() : 0;
         return waiting == 0
                 ? List.of()
                 : List.of(new Todo(shell.say("recoveries.waiting", waiting), "/console/recoveries.xhtml"));

@@ -1,15 +1,15 @@
 package com.jitrace.app.web.console.consumer;
 
-import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportFilter;
+import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.insight.FilterOption;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class ReportsPage {
-    private final HandlingReports handling;
+    private final ReportHandlingService reportHandlingService;
     private final CurrentUser user;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private final Clock clock;
     private String commonAnswer = "";
@@ -36,10 +36,15 @@ public class ReportsPage {
     private @Nullable String answer;
 
     @Inject
-    ReportsPage(HandlingReports handling, CurrentUser user, Here here, Shell shell, Clock clock) {
-        this.here = here;
+    ReportsPage(
+            ReportHandlingService reportHandlingService,
+            CurrentUser user,
+            PageAddress pageAddress,
+            Shell shell,
+            Clock clock) {
+        this.pageAddress = pageAddress;
         this.clock = clock;
-        this.handling = handling;
+        this.reportHandlingService = reportHandlingService;
         this.user = user;
         this.shell = shell;
     }
@@ -57,11 +62,15 @@ public class ReportsPage {
             boolean closed) {}
 
     public RowSource<Row> rows() {
-        return query -> handling.page(filter(), query).map(this::row);
+        return query -> reportHandlingService.page(filter(), query).map(this::row);
     }
 
     private ReportFilter filter() {
-        return new ReportFilter(here.text("state"), here.text("kind"), here.text("product"), here.text("q"));
+        return new ReportFilter(
+                pageAddress.text("state"),
+                pageAddress.text("kind"),
+                pageAddress.text("product"),
+                pageAddress.text("q"));
     }
 
     public List<FilterOption> statuses() {
@@ -78,19 +87,21 @@ public class ReportsPage {
 
     /** When the user saw the list. "All" does not close reports that came later. */
     public long shownAt() {
-        return here.number("until", clock.millis());
+        return pageAddress.number("until", clock.millis());
     }
 
     /** Closes the ticked reports, or all that fit the filter. */
     public @Nullable String closeChosen() {
-        List<String> ids = here.text("all").isEmpty() ? here.texts("report") : handling.unclosed(filter(), shownAt());
+        List<String> ids = pageAddress.text("all").isEmpty()
+                ? pageAddress.texts("report")
+                : reportHandlingService.unclosed(filter(), shownAt());
         if (ids.isEmpty()) {
             return shell.refuse(shell.say("reports.none-chosen"));
         }
-        OptionalInt closed = handling.close(ids, commonAnswer);
+        OptionalInt closed = reportHandlingService.close(ids, commonAnswer);
         return closed.isPresent()
                 ? shell.go("reports", "reports.closed-many", closed.getAsInt())
-                : shell.refuse(shell.say("reports.answer-needed", HandlingReports.ANSWER_CHARACTERS_MAX));
+                : shell.refuse(shell.say("reports.answer-needed", ReportHandlingService.ANSWER_CHARACTERS_MAX));
     }
 
     public String getCommonAnswer() {
@@ -122,7 +133,7 @@ public class ReportsPage {
 
     private Optional<ProblemReport> chosen() {
         if (chosen == null) {
-            chosen = handling.find(getId());
+            chosen = reportHandlingService.find(getId());
         }
         return chosen;
     }
@@ -175,7 +186,7 @@ public class ReportsPage {
     }
 
     public List<String> photos() {
-        return handling.list(getId());
+        return reportHandlingService.list(getId());
     }
 
     /** Marks the report as being handled, which the consumer can see. */
@@ -196,15 +207,15 @@ public class ReportsPage {
     }
 
     public @Nullable String erase() {
-        return handling.erase(getId())
+        return reportHandlingService.erase(getId())
                 ? shell.go("reports", "report.erased")
                 : shell.refuse(shell.say("error.409.text"));
     }
 
     private @Nullable String become(ReportStatus status, String told) {
-        return handling.answer(getId(), status, getAnswer())
+        return reportHandlingService.answer(getId(), status, getAnswer())
                 ? shell.go("reports", told)
-                : shell.refuse(shell.say("reports.not-answered", HandlingReports.ANSWER_CHARACTERS_MAX));
+                : shell.refuse(shell.say("reports.not-answered", ReportHandlingService.ANSWER_CHARACTERS_MAX));
     }
 
     /** The id of the open report: 32 hex digits, or "". */

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.customer;
 
 import com.jitrace.app.governance.customer.CustomerAccount;
+import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.OpenLicenceRequest;
-import com.jitrace.app.governance.customer.ReadingCustomers;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.form.ListMessages;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ChosenCustomer {
     private @Nullable List<CustomerAccount> found;
-    private final ReadingCustomers customers;
-    private final Here here;
+    private final CustomerAccountService customerAccountService;
+    private final PageAddress pageAddress;
     private final ListMessages messages;
 
     @Inject
-    ChosenCustomer(ReadingCustomers customers, Here here, ListMessages messages) {
-        this.customers = customers;
-        this.here = here;
+    ChosenCustomer(CustomerAccountService customerAccountService, PageAddress pageAddress, ListMessages messages) {
+        this.customerAccountService = customerAccountService;
+        this.pageAddress = pageAddress;
         this.messages = messages;
     }
 
@@ -52,7 +52,7 @@ public class ChosenCustomer {
 
     private List<CustomerAccount> found() {
         if (found == null) {
-            found = customers.find(here.text("id")).stream().toList();
+            found = customerAccountService.find(pageAddress.text("id")).stream().toList();
         }
         return found;
     }

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.customer;
 
 import com.jitrace.app.governance.customer.CustomerAccount;
+import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.LicencePlan;
-import com.jitrace.app.governance.customer.OfferingPlans;
-import com.jitrace.app.governance.customer.ReadingCustomers;
+import com.jitrace.app.governance.customer.LicencePlanService;
 import com.jitrace.app.web.console.form.ListMessages;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,21 +22,24 @@ public class CustomerListPage {
     private String codes = "";
     private String days = "365";
     private String price = "";
-    private final ReadingCustomers customers;
-    private final OfferingPlans plans;
+    private final CustomerAccountService customerAccountService;
+    private final LicencePlanService licencePlanService;
     private final ListMessages messages;
 
     @Inject
-    CustomerListPage(ReadingCustomers customers, OfferingPlans plans, ListMessages messages) {
-        this.customers = customers;
-        this.plans = plans;
+    CustomerListPage(
+            CustomerAccountService customerAccountService,
+            LicencePlanService licencePlanService,
+            ListMessages messages) {
+        this.customerAccountService = customerAccountService;
+        this.licencePlanService = licencePlanService;
         this.messages = messages;
     }
 
     /** Those that ask for a licence first. */
     public List<CustomerAccount> all() {
         if (all == null) {
-            all = customers.all().stream()
+            all = customerAccountService.all().stream()
                     .sorted(Comparator.comparing(one -> one.request().isEmpty()))
                     .toList();
         }
@@ -45,17 +48,18 @@ public class CustomerListPage {
 
     public List<LicencePlan> plans() {
         if (offered == null) {
-            offered = plans.all();
+            offered = licencePlanService.all();
         }
         return offered;
     }
 
     public @Nullable String savePlan() {
-        return messages.tell("customers", "plans.saved", plans.save(name, whole(codes), whole(days), price));
+        return messages.tell(
+                "customers", "plans.saved", licencePlanService.save(name, whole(codes), whole(days), price));
     }
 
     public @Nullable String deletePlan(String id) {
-        return messages.tell("customers", "plans.deleted", plans.delete(id));
+        return messages.tell("customers", "plans.deleted", licencePlanService.delete(id));
     }
 
     private static long whole(String typed) {

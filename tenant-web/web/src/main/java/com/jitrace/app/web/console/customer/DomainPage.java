@@ -2,8 +2,8 @@ package com.jitrace.app.web.console.customer;
 
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.governance.branddomain.BrandDomain;
-import com.jitrace.app.governance.branddomain.ManagingBrandDomains;
-import com.jitrace.app.governance.branddomain.ServedDomains;
+import com.jitrace.app.governance.branddomain.BrandDomainService;
+import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.web.console.form.ListMessages;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -17,22 +17,26 @@ import org.jspecify.annotations.Nullable;
 public class DomainPage {
     private @Nullable List<BrandDomain> all;
     private String name = "";
-    private final ManagingBrandDomains domains;
-    private final ServedDomains served;
+    private final BrandDomainService brandDomainService;
+    private final ServedDomainCache servedDomainCache;
     private final BaseUrl platform;
     private final ListMessages messages;
 
     @Inject
-    DomainPage(ManagingBrandDomains domains, ServedDomains served, BaseUrl platform, ListMessages messages) {
-        this.domains = domains;
-        this.served = served;
+    DomainPage(
+            BrandDomainService brandDomainService,
+            ServedDomainCache servedDomainCache,
+            BaseUrl platform,
+            ListMessages messages) {
+        this.brandDomainService = brandDomainService;
+        this.servedDomainCache = servedDomainCache;
         this.platform = platform;
         this.messages = messages;
     }
 
     public List<BrandDomain> all() {
         if (all == null) {
-            all = domains.all();
+            all = brandDomainService.all();
         }
         return all;
     }
@@ -50,23 +54,23 @@ public class DomainPage {
     }
 
     public String testAddress(BrandDomain domain) {
-        return served.testAddress(domain.getName());
+        return servedDomainCache.testAddress(domain.getName());
     }
 
     public @Nullable String add() {
-        return messages.tell("domain", "domain.added", domains.add(name));
+        return messages.tell("domain", "domain.added", brandDomainService.add(name));
     }
 
     public @Nullable String validate(String domain) {
-        return messages.tell("domain", "domain.validated", domains.validate(domain));
+        return messages.tell("domain", "domain.validated", brandDomainService.validate(domain));
     }
 
     public @Nullable String choose(String domain) {
-        return messages.tell("domain", "domain.chosen", domains.choose(domain));
+        return messages.tell("domain", "domain.chosen", brandDomainService.choose(domain));
     }
 
     public @Nullable String remove(String domain) {
-        return messages.tell("domain", "domain.removed", domains.remove(domain));
+        return messages.tell("domain", "domain.removed", brandDomainService.remove(domain));
     }
 
     public String getName() {

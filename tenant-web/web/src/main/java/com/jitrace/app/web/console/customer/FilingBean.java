@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.customer;
 
-import com.jitrace.app.governance.filing.Filing;
+import com.jitrace.app.governance.filing.DomainFiling;
 import com.jitrace.app.governance.filing.FilingService;
 import com.jitrace.app.governance.filing.FilingService.DomainEntries;
 import com.jitrace.app.governance.filing.VerificationFile;
 import com.jitrace.app.web.console.form.ListMessages;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class FilingBean {
     private final FilingService filings;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final ListMessages messages;
     private Optional<DomainEntries> stored = Optional.empty();
     private String company = "";
@@ -34,16 +34,16 @@ public class FilingBean {
     private String fileContent = "";
 
     @Inject
-    FilingBean(FilingService filings, Here here, ListMessages messages) {
+    FilingBean(FilingService filings, PageAddress pageAddress, ListMessages messages) {
         this.filings = filings;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.messages = messages;
     }
 
     @PostConstruct
     void load() {
         stored = filings.entries(domain());
-        Filing filing = stored.map(DomainEntries::filing).orElse(Filing.NONE);
+        DomainFiling filing = stored.map(DomainEntries::filing).orElse(DomainFiling.NONE);
         company = filing.company();
         registration = filing.registrationNumber();
         icp = filing.icp();
@@ -52,7 +52,7 @@ public class FilingBean {
     }
 
     public String domain() {
-        return isOfPlatform() ? FilingService.PLATFORM : here.text("tab");
+        return isOfPlatform() ? FilingService.PLATFORM : pageAddress.text("tab");
     }
 
     public boolean isEditable() {
@@ -64,7 +64,7 @@ public class FilingBean {
     }
 
     public @Nullable String save() {
-        Filing filing = new Filing(company, registration, icp, police, blockchain);
+        DomainFiling filing = new DomainFiling(company, registration, icp, police, blockchain);
         return messages.tell(page(), "legal.saved", filings.save(domain(), filing));
     }
 
@@ -78,7 +78,7 @@ public class FilingBean {
     }
 
     private boolean isOfPlatform() {
-        return here.page().equals("legal");
+        return pageAddress.page().equals("legal");
     }
 
     private String page() {

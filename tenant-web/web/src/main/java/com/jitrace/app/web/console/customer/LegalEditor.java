@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.customer;
 
 import com.jitrace.app.governance.legal.LegalKind;
+import com.jitrace.app.governance.legal.LegalPageService;
 import com.jitrace.app.governance.legal.LegalText;
-import com.jitrace.app.governance.legal.PublishingLegalPages;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.form.ListMessages;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -20,19 +20,19 @@ public class LegalEditor {
     public record LegalEntry(String kind, Language language, boolean published) {}
 
     private @Nullable String content;
-    private final PublishingLegalPages pages;
-    private final Here here;
+    private final LegalPageService legalPageService;
+    private final PageAddress pageAddress;
     private final ListMessages messages;
 
     @Inject
-    LegalEditor(PublishingLegalPages pages, Here here, ListMessages messages) {
-        this.pages = pages;
-        this.here = here;
+    LegalEditor(LegalPageService legalPageService, PageAddress pageAddress, ListMessages messages) {
+        this.legalPageService = legalPageService;
+        this.pageAddress = pageAddress;
         this.messages = messages;
     }
 
     public List<LegalEntry> entries() {
-        List<LegalText> all = pages.all();
+        List<LegalText> all = legalPageService.all();
         return Stream.of(LegalKind.values())
                 .flatMap(kind -> Language.CONSOLE.stream()
                         .map(language -> new LegalEntry(
@@ -43,18 +43,18 @@ public class LegalEditor {
     }
 
     public LegalKind kind() {
-        return here.choice("kind", LegalKind.TERMS);
+        return pageAddress.choice("kind", LegalKind.TERMS);
     }
 
     public Language language() {
-        return Language.named(here.text("tab")).orElse(Language.ENGLISH);
+        return Language.named(pageAddress.text("tab")).orElse(Language.ENGLISH);
     }
 
     public @Nullable String save() {
         return messages.tell(
                 "legal?kind=" + kind().id() + "&tab=" + language().tag(),
                 "legal.saved",
-                pages.publish(kind(), language(), getContent()));
+                legalPageService.publish(kind(), language(), getContent()));
     }
 
     private static String stored(List<LegalText> all, LegalKind kind, Language language) {
@@ -66,7 +66,7 @@ public class LegalEditor {
     }
 
     public String getContent() {
-        return content == null ? stored(pages.all(), kind(), language()) : content;
+        return content == null ? stored(legalPageService.all(), kind(), language()) : content;
     }
 
     public void setContent(@Nullable String content) {

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.customer;
 
 import com.jitrace.app.governance.customer.CustomerAccount;
+import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.LicencePlan;
-import com.jitrace.app.governance.customer.OfferingPlans;
-import com.jitrace.app.governance.customer.ReadingCustomers;
-import com.jitrace.app.governance.customer.RequestingLicences;
+import com.jitrace.app.governance.customer.LicencePlanService;
+import com.jitrace.app.governance.customer.LicenceRequestService;
 import com.jitrace.app.web.console.form.ListMessages;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -18,29 +18,29 @@ import org.jspecify.annotations.Nullable;
 public class LicencePage {
     private @Nullable CustomerAccount account;
     private String plan = "";
-    private final ReadingCustomers customers;
-    private final RequestingLicences requesting;
-    private final OfferingPlans plans;
+    private final CustomerAccountService customerAccountService;
+    private final LicenceRequestService licenceRequestService;
+    private final LicencePlanService licencePlanService;
     private final CustomerWords words;
     private final ListMessages messages;
 
     @Inject
     LicencePage(
-            ReadingCustomers customers,
-            RequestingLicences requesting,
-            OfferingPlans plans,
+            CustomerAccountService customerAccountService,
+            LicenceRequestService licenceRequestService,
+            LicencePlanService licencePlanService,
             CustomerWords words,
             ListMessages messages) {
-        this.customers = customers;
-        this.requesting = requesting;
-        this.plans = plans;
+        this.customerAccountService = customerAccountService;
+        this.licenceRequestService = licenceRequestService;
+        this.licencePlanService = licencePlanService;
         this.words = words;
         this.messages = messages;
     }
 
     public CustomerAccount account() {
         if (account == null) {
-            account = customers.own();
+            account = customerAccountService.own();
         }
         return account;
     }
@@ -50,13 +50,13 @@ public class LicencePage {
     }
 
     public List<LicencePlan> otherPlans() {
-        return plans.all().stream()
+        return licencePlanService.all().stream()
                 .filter(one -> !one.equals(account().usualLicence()))
                 .toList();
     }
 
     public @Nullable String request() {
-        return messages.tell("licence", "licence.asked", requesting.request(plan));
+        return messages.tell("licence", "licence.asked", licenceRequestService.request(plan));
     }
 
     public String getPlan() {

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.customer;
 
-import com.jitrace.app.governance.support.UsingSupportAccess;
+import com.jitrace.app.governance.support.SupportSessionService;
 import com.jitrace.app.organisation.account.SupportGrant;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.security.SupportFilter;
 import jakarta.enterprise.context.RequestScoped;
@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class SupportBanner {
-    private final UsingSupportAccess support;
+    private final SupportSessionService supportSessionService;
     private final Shell shell;
 
     @Inject
-    SupportBanner(UsingSupportAccess support, Shell shell) {
-        this.support = support;
+    SupportBanner(SupportSessionService supportSessionService, Shell shell) {
+        this.supportSessionService = supportSessionService;
         this.shell = shell;
     }
 
@@ -34,14 +34,15 @@ public class SupportBanner {
 
     /** "" if this brand grants no access. */
     public String grantOf(String brand) {
-        return support.grantOf(brand)
+        return supportSessionService
+                .grantOf(brand)
                 .map(grant -> shell.say("support.in-force", grant.grantedBy(), shell.minute(grant.until())))
                 .orElse("");
     }
 
     public @Nullable String enter(String brand) {
-        Caller.requireRecentFactor();
-        if (support.grantOf(brand).isEmpty()) {
+        RequestOrigin.requireRecentFactor();
+        if (supportSessionService.grantOf(brand).isEmpty()) {
             return shell.refuse(shell.say("error.NO_SUPPORT_ACCESS.text"));
         }
         request().getSessionMap().put(SupportFilter.BRAND, brand);

@@ -8,21 +8,21 @@ import com.jitrace.app.goods.packing.LineImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
 import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.importing.ImportOutcome;
-import com.jitrace.app.organisation.importing.ImportingFiles;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.importing.StagedFile;
 import com.jitrace.app.organisation.job.Job;
-import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.supply.registration.RecordImporter;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
-import com.jitrace.app.table.Corrections;
 import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.ImportCorrections;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
@@ -42,25 +42,30 @@ public class FilePage {
 
     private static final int LINES_NAMED_MAX = 10;
 
-    private @Nullable ImportOutcome outcome;
+    private @Nullable ImportResult outcome;
     private @Nullable List<PreviewForm.FaultLine> faults;
     private @Nullable List<Job> job;
     private @Nullable PlaceForm place;
     private boolean leaveOut;
     private boolean withDeviations;
 
-    private final ImportingFiles importing;
-    private final Jobs jobs;
+    private final FileImportService fileImportService;
+    private final JobService jobService;
     private final PlaceField placeField;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    FilePage(ImportingFiles importing, Jobs jobs, PlaceField placeField, Here here, Shell shell) {
-        this.importing = importing;
-        this.jobs = jobs;
+    FilePage(
+            FileImportService fileImportService,
+            JobService jobService,
+            PlaceField placeField,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.fileImportService = fileImportService;
+        this.jobService = jobService;
         this.placeField = placeField;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -72,25 +77,25 @@ public class FilePage {
         return address(id) + "&faces-redirect=true";
     }
 
-    private ImportOutcome outcome() {
+    private ImportResult outcome() {
         if (outcome == null) {
-            outcome = importing.look(
-                    here.text("id"),
+            outcome = fileImportService.look(
+                    pageAddress.text("id"),
                     new FileCheck.Window((pageNumber() - 1) * ListQuery.PAGE_ROWS_MAX, ListQuery.PAGE_ROWS_MAX));
         }
         return outcome;
     }
 
     private int pageNumber() {
-        return Math.min(here.pageNumber(), Integer.MAX_VALUE / ListQuery.PAGE_ROWS_MAX);
+        return Math.min(pageAddress.pageNumber(), Integer.MAX_VALUE / ListQuery.PAGE_ROWS_MAX);
     }
 
     private Optional<StagedFile> file() {
         return switch (outcome()) {
-            case ImportOutcome.Preview preview -> Optional.of(preview.file());
-            case ImportOutcome.Receipt receipt -> Optional.of(receipt.file());
-            case ImportOutcome.Refused refused -> Optional.empty();
-            case ImportOutcome.Unknown unknown -> Optional.empty();
+            case ImportResult.Preview preview -> Optional.of(preview.file());
+            case ImportResult.Receipt receipt -> Optional.of(receipt.file());
+            case ImportResult.Refused refused -> Optional.empty();
+            case ImportResult.Unknown unknown -> Optional.empty();
         };
     }
 
@@ -104,7 +109,7 @@ public class FilePage {
                         "import.title",
                         shell.say(
                                 file.kind().equals(MovementImporter.KIND)
-                                        ? UploadForm.actKey(file.options().text(MovementImporter.ACT))
+                                        ? UploadBean.actKey(file.options().text(MovementImporter.ACT))
                                         : "import.kind." + file.kind())))
                 .orElseGet(() -> shell.say("movements.title"));
     }
@@ -133,7 +138,7 @@ public class FilePage {
                                                 ? WasteImporter.ORDER
                                                 : VoucherImporter.CAMPAIGN))
                         .filter(id -> !id.isEmpty())
-                        .map(id -> "?id=" + here.encoded(id))
+                        .map(id -> "?id=" + pageAddress.encoded(id))
                         .orElse("");
     }
 
@@ -144,11 +149,11 @@ public class FilePage {
     }
 
     public boolean isOpen() {
-        return outcome() instanceof ImportOutcome.Preview;
+        return outcome() instanceof ImportResult.Preview;
     }
 
     public boolean isRunning() {
-        return outcome() instanceof ImportOutcome.Receipt receipt && !receipt.isRecorded();
+        return outcome() instanceof ImportResult.Receipt receipt && !receipt.isRecorded();
     }
 
     /** Reads a running job again after the page has taken its stamp, so that an end in between is not missed. Returns "". */
@@ -162,7 +167,7 @@ public class FilePage {
 
     public PreviewForm preview() {
         return new PreviewForm(
-                outcome() instanceof ImportOutcome.Preview preview
+                outcome() instanceof ImportResult.Preview preview
                         ? preview.check()
                         : FileCheck.of(FieldFile.EMPTY, ImportOptions.NONE),
                 shell.text());
@@ -176,7 +181,7 @@ public class FilePage {
     }
 
     public boolean canLeaveOut() {
-        return outcome() instanceof ImportOutcome.Preview preview
+        return outcome() instanceof ImportResult.Preview preview
                 && preview.canLeaveOut()
                 && !preview.check().isGood()
                 && preview.check().faultOfFile().isEmpty();
@@ -193,7 +198,7 @@ public class FilePage {
     /** The last one that was started for the file, if any. */
     public List<Job> job() {
         if (job == null) {
-            job = file().flatMap(file -> jobs.find(file.job())).stream().toList();
+            job = file().flatMap(file -> jobService.find(file.job())).stream().toList();
         }
         return job;
     }
@@ -211,7 +216,7 @@ public class FilePage {
 
     /** "" until the file is recorded. */
     public String receipt() {
-        return outcome() instanceof ImportOutcome.Receipt receipt && receipt.isRecorded()
+        return outcome() instanceof ImportResult.Receipt receipt && receipt.isRecorded()
                 ? shell.say(
                         kind().equals(MovementImporter.KIND) ? "movements.done" : "import.done." + kind(),
                         receipt.file().recorded())
@@ -220,7 +225,7 @@ public class FilePage {
 
     /** The sentence about the rows that the commit left out, or "". */
     public String leftOut() {
-        List<Integer> lines = outcome() instanceof ImportOutcome.Receipt receipt ? receipt.leftOut() : List.of();
+        List<Integer> lines = outcome() instanceof ImportResult.Receipt receipt ? receipt.leftOut() : List.of();
         return lines.isEmpty()
                 ? ""
                 : shell.say(
@@ -232,16 +237,16 @@ public class FilePage {
                                 .collect(Collectors.joining(", ", "", lines.size() > LINES_NAMED_MAX ? ", …" : "")));
     }
 
-    private static Corrections sent() {
+    private static ImportCorrections sent() {
         return PreviewForm.sent(
                 FacesContext.getCurrentInstance().getExternalContext().getRequestParameterMap());
     }
 
     public @Nullable String correct() {
         try {
-            importing.correct(here.text("id"), file -> sent());
-            return redirect(here.encoded(here.text("id")));
-        } catch (UnreadableTable e) {
+            fileImportService.correct(pageAddress.text("id"), file -> sent());
+            return redirect(pageAddress.encoded(pageAddress.text("id")));
+        } catch (UnreadableTableException e) {
             return shell.refuse(e.fault().in(shell.text()));
         }
     }
@@ -258,8 +263,9 @@ public class FilePage {
         ImportOptions options = parts
                 ? PlaceOption.of(getPlace().where()).with(RecordImporter.WITH_DEVIATIONS, withDeviations)
                 : ImportOptions.NONE;
-        outcome = importing.commit(here.text("id"), options.with(ImportOptions.LEAVE_OUT, leaveOut), ROWS_AT_ONCE_MAX);
-        if (outcome instanceof ImportOutcome.Refused refused) {
+        outcome = fileImportService.commit(
+                pageAddress.text("id"), options.with(ImportOptions.LEAVE_OUT, leaveOut), ROWS_AT_ONCE_MAX);
+        if (outcome instanceof ImportResult.Refused refused) {
             outcome = null;
             return shell.refuse(refused.fault().in(shell.text()));
         }

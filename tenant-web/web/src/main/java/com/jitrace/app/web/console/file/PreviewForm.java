@@ -5,12 +5,12 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.table.ColumnChoices;
-import com.jitrace.app.table.Corrections;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.ImportCorrections;
 import com.jitrace.app.table.Table;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.text.Translated;
 import jakarta.faces.model.SelectItem;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,11 +53,11 @@ public record PreviewForm(FileCheck check, Texts texts) {
             int line, String column, String value, String advice, String input, String certain, String suggestion) {}
 
     /** The corrections among a request's parameters. Reading them needs no check of the file. */
-    static Corrections sent(Map<String, String> parameters) {
+    static ImportCorrections sent(Map<String, String> parameters) {
         Map<String, Integer> chosen = new HashMap<>();
         Set<Integer> leftOut = new HashSet<>();
         Map<Integer, ColumnChoices.Answer> answers = new HashMap<>();
-        List<Corrections.Cell> cells = new ArrayList<>();
+        List<ImportCorrections.Cell> cells = new ArrayList<>();
         parameters.forEach((name, value) -> {
             Matcher column = COLUMN_INPUT.matcher(name);
             Matcher cell = CELL_INPUT.matcher(name);
@@ -74,11 +74,11 @@ public record PreviewForm(FileCheck check, Texts texts) {
             } else if (column.matches()) {
                 chosen.put(value, Integer.valueOf(column.group(1)));
             } else if (cell.matches()) {
-                cells.add(
-                        new Corrections.Cell(Integer.parseInt(cell.group(1)), Integer.parseInt(cell.group(2)), value));
+                cells.add(new ImportCorrections.Cell(
+                        Integer.parseInt(cell.group(1)), Integer.parseInt(cell.group(2)), value));
             }
         });
-        return new Corrections(new ColumnChoices(chosen, leftOut, answers), cells);
+        return new ImportCorrections(new ColumnChoices(chosen, leftOut, answers), cells);
     }
 
     public String summary() {
@@ -181,7 +181,7 @@ public record PreviewForm(FileCheck check, Texts texts) {
                 .orElseGet(() -> texts.has(key) ? texts.say(key) : field);
     }
 
-    public String words(Translated words) {
+    public String words(BilingualText words) {
         return words.in(texts.language());
     }
 }

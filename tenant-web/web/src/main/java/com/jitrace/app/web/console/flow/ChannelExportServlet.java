@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.flow;
 
+import com.jitrace.app.channel.flow.ChannelExportService;
 import com.jitrace.app.channel.flow.ChannelTable;
-import com.jitrace.app.channel.flow.ExportingChannels;
 import com.jitrace.app.text.Language;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
@@ -18,11 +18,11 @@ import java.util.function.UnaryOperator;
 public class ChannelExportServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient ExportingChannels exporting;
+    private final transient ChannelExportService channelExportService;
 
     @Inject
-    public ChannelExportServlet(ExportingChannels exporting) {
-        this.exporting = exporting;
+    public ChannelExportServlet(ChannelExportService channelExportService) {
+        this.channelExportService = channelExportService;
     }
 
     @Override
@@ -31,8 +31,9 @@ public class ChannelExportServlet extends HttpServlet {
                 Optional.ofNullable(request.getParameter(name)).orElse("").strip();
         ChannelTable table = ChannelAddress.table(parameter);
         Language language = Language.named(parameter.apply("lang")).orElse(Language.ENGLISH);
-        byte[] file =
-                exporting.csv(table, ChannelAddress.filter(parameter), language).getBytes(StandardCharsets.UTF_8);
+        byte[] file = channelExportService
+                .csv(table, ChannelAddress.filter(parameter), language)
+                .getBytes(StandardCharsets.UTF_8);
         response.setContentType("text/csv;charset=UTF-8");
         response.setHeader("Content-Disposition", "attachment; filename=\"channels-" + table.id() + ".csv\"");
         response.setContentLength(file.length);

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.flow;
 
-import com.jitrace.app.channel.flow.ReadingChannels;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.channel.flow.ChannelViewService;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.web.console.insight.FilterOption;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class ChannelFilters {
-    private final ReadingChannels channels;
-    private final Here here;
+    private final ChannelViewService channelViewService;
+    private final PageAddress pageAddress;
     private final Shell shell;
-    private ReadingChannels.@Nullable Choices choices;
+    private ChannelViewService.@Nullable Choices choices;
 
     @Inject
-    ChannelFilters(ReadingChannels channels, Here here, Shell shell) {
-        this.channels = channels;
-        this.here = here;
+    ChannelFilters(ChannelViewService channelViewService, PageAddress pageAddress, Shell shell) {
+        this.channelViewService = channelViewService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -47,11 +47,14 @@ public class ChannelFilters {
 
     /** The countries with checks, the regions with checks of the only or the chosen country, and the place in the address. */
     public List<FilterOption> places() {
-        String chosen = here.text("place");
-        List<String> countries =
-                choices().places().stream().map(Areas::country).distinct().toList();
+        String chosen = pageAddress.text("place");
+        List<String> countries = choices().places().stream()
+                .map(AreaHierarchy::country)
+                .distinct()
+                .toList();
         Stream<String> regions = choices().places().stream()
-                .filter(place -> countries.size() == 1 || Areas.country(place).equals(Areas.country(chosen)));
+                .filter(place ->
+                        countries.size() == 1 || AreaHierarchy.country(place).equals(AreaHierarchy.country(chosen)));
         return Stream.concat(
                         Stream.concat(countries.stream(), regions),
                         Stream.of(chosen).filter(place -> !place.isEmpty()))
@@ -62,15 +65,15 @@ public class ChannelFilters {
                 .toList();
     }
 
-    private static List<FilterOption> options(List<ReadingChannels.Subject> subjects) {
+    private static List<FilterOption> options(List<ChannelViewService.Subject> subjects) {
         return subjects.stream()
                 .map(one -> new FilterOption(one.id(), one.name()))
                 .toList();
     }
 
-    private ReadingChannels.Choices choices() {
+    private ChannelViewService.Choices choices() {
         if (choices == null) {
-            choices = channels.choices(ChannelAddress.filter(here::text));
+            choices = channelViewService.choices(ChannelAddress.filter(pageAddress::text));
         }
         return choices;
     }

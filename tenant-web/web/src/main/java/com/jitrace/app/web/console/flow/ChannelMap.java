@@ -3,7 +3,7 @@ package com.jitrace.app.web.console.flow;
 import java.util.List;
 
 /**
- * What the map of channels draws. Outlines are in the units of {@link Outline}, all else in pixels. The tables have the same numbers.
+ * What the map of channels draws. Outlines are in the units of {@link MapOutline}, all else in pixels. The tables have the same numbers.
  *
  * @param land paths of the countries around
  * @param atSea path of China's islands and dashes, or ""

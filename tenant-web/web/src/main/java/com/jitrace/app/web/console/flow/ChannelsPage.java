@@ -1,17 +1,17 @@
 package com.jitrace.app.web.console.flow;
 
 import com.jitrace.app.channel.flow.ChannelFilter;
+import com.jitrace.app.channel.flow.ChannelViewService;
 import com.jitrace.app.channel.flow.CheckCounts;
 import com.jitrace.app.channel.flow.DaySum;
 import com.jitrace.app.channel.flow.GoodsFlow;
 import com.jitrace.app.channel.flow.OutsideItems;
 import com.jitrace.app.channel.flow.PartnerRank;
 import com.jitrace.app.channel.flow.PlaceSum;
-import com.jitrace.app.channel.flow.ReadingChannels;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -38,24 +38,24 @@ public class ChannelsPage {
             Optional<ChannelMap> map,
             boolean oneCountry) {}
 
-    private final ReadingChannels channels;
-    private final Here here;
+    private final ChannelViewService channelViewService;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private @Nullable Sums sums;
     private @Nullable List<?> rows;
 
     @Inject
-    ChannelsPage(ReadingChannels channels, Here here, Shell shell) {
-        this.channels = channels;
-        this.here = here;
+    ChannelsPage(ChannelViewService channelViewService, PageAddress pageAddress, Shell shell) {
+        this.channelViewService = channelViewService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     private Sums sums() {
         if (sums == null) {
             ChannelFilter filter = filter();
-            List<PlaceSum> places = channels.places(filter);
-            List<GoodsFlow> flows = channels.cityFlows(filter);
+            List<PlaceSum> places = channelViewService.places(filter);
+            List<GoodsFlow> flows = channelViewService.cityFlows(filter);
             long countries = Stream.concat(
                             places.stream().map(PlaceSum::place), flows.stream().map(GoodsFlow::from))
                     .filter(place -> !place.isEmpty())
@@ -65,9 +65,9 @@ public class ChannelsPage {
             sums = new Sums(
                     places,
                     flows,
-                    channels.leaders(filter, LEADERS_MAX),
-                    channels.days(filter),
-                    channels.outside(filter),
+                    channelViewService.leaders(filter, LEADERS_MAX),
+                    channelViewService.days(filter),
+                    channelViewService.outside(filter),
                     map(filter, places, flows),
                     countries == 1);
         }
@@ -75,12 +75,12 @@ public class ChannelsPage {
     }
 
     private ChannelFilter filter() {
-        return ChannelAddress.filter(here::text);
+        return ChannelAddress.filter(pageAddress::text);
     }
 
     /** The map of one region shows its cities. */
     private Optional<ChannelMap> map(ChannelFilter filter, List<PlaceSum> places, List<GoodsFlow> flows) {
-        List<PlaceSum> cities = Regions.known(filter.place()) ? channels.cities(filter) : List.of();
+        List<PlaceSum> cities = Regions.known(filter.place()) ? channelViewService.cities(filter) : List.of();
         return cities.isEmpty()
                 ? MapDrawing.of(places, flows, shell.text())
                 : MapDrawing.ofRegion(filter.place(), cities, flows, shell.text());
@@ -115,18 +115,18 @@ public class ChannelsPage {
     }
 
     public String tab() {
-        return ChannelAddress.table(here::text).id();
+        return ChannelAddress.table(pageAddress::text).id();
     }
 
     /** The rows of the chosen table. */
     public List<?> rows() {
         if (rows == null) {
-            rows = switch (ChannelAddress.table(here::text)) {
+            rows = switch (ChannelAddress.table(pageAddress::text)) {
                 case PLACES -> sums().places();
-                case CITIES -> channels.cities(filter());
-                case FLOWS -> channels.flows(filter());
+                case CITIES -> channelViewService.cities(filter());
+                case FLOWS -> channelViewService.flows(filter());
                 case CITY_FLOWS -> sums().cityFlows();
-                case PARTNERS -> channels.partners(filter());
+                case PARTNERS -> channelViewService.partners(filter());
                 case DAYS -> sums().days().reversed();
             };
         }
@@ -135,7 +135,7 @@ public class ChannelsPage {
 
     /** The address of a table's CSV file, with this page's filters and language. */
     public String export(String table) {
-        return here.with("tab", table).replace("flows.xhtml", "flows-export") + "&lang="
+        return pageAddress.with("tab", table).replace("flows.xhtml", "flows-export") + "&lang="
                 + shell.text().language().tag();
     }
 
@@ -145,7 +145,7 @@ public class ChannelsPage {
             return shell.say("flows.no-place");
         }
         Language language = shell.text().language();
-        return sums().oneCountry() && !Divisions.known(code)
+        return sums().oneCountry() && !AdministrativeDivisions.known(code)
                 ? Regions.shortName(code, language)
                 : Regions.name(code, language);
     }

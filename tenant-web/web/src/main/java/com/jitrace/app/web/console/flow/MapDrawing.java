@@ -4,10 +4,10 @@ import com.jitrace.app.channel.flow.CheckCounts;
 import com.jitrace.app.channel.flow.GoodsFlow;
 import com.jitrace.app.channel.flow.OutsideItems;
 import com.jitrace.app.channel.flow.PlaceSum;
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Outline;
-import com.jitrace.app.geo.Outline.Box;
-import com.jitrace.app.geo.Outlines;
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.geo.MapOutline;
+import com.jitrace.app.geo.MapOutline.Box;
+import com.jitrace.app.geo.MapOutlines;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Texts;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class MapDrawing {
     /** The regions or cities in sight that have checks, the one with most first. */
     private final Map<String, PlaceSum> sums = new LinkedHashMap<>();
 
-    private final List<Outline> checked = new ArrayList<>();
+    private final List<MapOutline> checked = new ArrayList<>();
     private final List<ChannelMap.Shade> shades;
 
     private MapDrawing(MapView view, List<PlaceSum> places, Texts texts) {
@@ -60,13 +60,13 @@ final class MapDrawing {
     }
 
     /** A country has a path only on the map of the world. */
-    private static Optional<Outline> outline(String place) {
-        return Outlines.find(place)
-                .map(found -> Outlines.world().stream()
+    private static Optional<MapOutline> outline(String place) {
+        return MapOutlines.find(place)
+                .map(found -> MapOutlines.world().stream()
                         .filter(country -> country.code().equals(place))
                         .findFirst()
                         .map(country ->
-                                new Outline(place, found.kind(), found.x(), found.y(), found.box(), country.path()))
+                                new MapOutline(place, found.kind(), found.x(), found.y(), found.box(), country.path()))
                         .orElse(found));
     }
 
@@ -81,20 +81,23 @@ final class MapDrawing {
     }
 
     private ChannelMap draw(List<GoodsFlow> flows) {
-        List<Outline> parts = view.countries().stream()
-                .flatMap(country -> Outlines.of(country).stream())
+        List<MapOutline> parts = view.countries().stream()
+                .flatMap(country -> MapOutlines.of(country).stream())
                 .filter(view::shows)
                 .toList();
         String atSea = parts.stream()
-                .filter(part -> part.kind() == Outline.Kind.AT_SEA)
-                .map(Outline::path)
+                .filter(part -> part.kind() == MapOutline.Kind.AT_SEA)
+                .map(MapOutline::path)
                 .collect(Collectors.joining());
         boolean inset = view.countries().getFirst().equals("CN")
                 && view.box().bottom() < SOUTH_CHINA_SEA.bottom()
                 && view.box().width() > INSET_FROM_WIDTH_UNITS;
         return new ChannelMap(
                 MapView.viewBox(view.box()),
-                Outlines.world().stream().filter(view::shows).map(Outline::path).toList(),
+                MapOutlines.world().stream()
+                        .filter(view::shows)
+                        .map(MapOutline::path)
+                        .toList(),
                 areas(parts),
                 atSea,
                 inset ? MapView.viewBox(SOUTH_CHINA_SEA) : "",
@@ -108,11 +111,11 @@ final class MapDrawing {
     }
 
     /** Regions lie over their countries, districts over their regions, and marked borders over those of the neighbours. */
-    private List<ChannelMap.Area> areas(List<Outline> parts) {
+    private List<ChannelMap.Area> areas(List<MapOutline> parts) {
         return Stream.concat(
-                        checked.stream().filter(one -> one.kind() == Outline.Kind.COUNTRY && !isSmall(one)),
+                        checked.stream().filter(one -> one.kind() == MapOutline.Kind.COUNTRY && !isSmall(one)),
                         parts.stream().filter(this::isDrawn))
-                .sorted(Comparator.comparing(Outline::kind)
+                .sorted(Comparator.comparing(MapOutline::kind)
                         .thenComparing(part -> sum(part).outside().items() > 0)
                         .thenComparing(part -> sums.containsKey(part.code())))
                 .map(part -> new ChannelMap.Area(part.code(), part.path(), style(part), title(part)))
@@ -120,20 +123,20 @@ final class MapDrawing {
     }
 
     /** A region without checks must not hide those of its whole country. */
-    private boolean isDrawn(Outline part) {
+    private boolean isDrawn(MapOutline part) {
         return switch (part.kind()) {
-            case REGION -> sums.containsKey(part.code()) || !sums.containsKey(Areas.country(part.code()));
+            case REGION -> sums.containsKey(part.code()) || !sums.containsKey(AreaHierarchy.country(part.code()));
             case DISTRICT -> sums.containsKey(part.code());
             case COUNTRY, AT_SEA -> false;
         };
     }
 
-    private boolean isSmall(Outline region) {
+    private boolean isSmall(MapOutline region) {
         return region.path().isEmpty()
                 || Math.max(region.box().width(), region.box().height()) * view.pixelsPerUnit() < VISIBLE_PIXELS_MIN;
     }
 
-    private PlaceSum sum(Outline region) {
+    private PlaceSum sum(MapOutline region) {
         return sums.getOrDefault(region.code(), new PlaceSum(region.code(), CheckCounts.NONE, OutsideItems.NONE));
     }
 
@@ -151,7 +154,7 @@ final class MapDrawing {
         return List.copyOf(shades);
     }
 
-    private String style(Outline region) {
+    private String style(MapOutline region) {
         PlaceSum sum = sum(region);
         int shade = shades.stream()
                 .filter(one -> sum.checks().all() >= one.from())
@@ -161,7 +164,7 @@ final class MapDrawing {
         return "shade-" + shade + (sum.outside().items() > 0 ? " outside" : "");
     }
 
-    private String title(Outline region) {
+    private String title(MapOutline region) {
         PlaceSum sum = sum(region);
         return region.code().isEmpty()
                 ? ""
@@ -181,8 +184,8 @@ final class MapDrawing {
         long most =
                 flows.stream().mapToLong(flow -> flow.outside().items()).max().orElse(1);
         return flows.stream()
-                .flatMap(flow -> Outlines.find(flow.from())
-                        .flatMap(from -> Outlines.find(flow.to())
+                .flatMap(flow -> MapOutlines.find(flow.from())
+                        .flatMap(from -> MapOutlines.find(flow.to())
                                 .filter(to -> view.shows(from) || view.shows(to))
                                 .filter(to -> view.x(from) != view.x(to) || view.y(from) != view.y(to))
                                 .map(to -> arrow(flow, from, to, most)))
@@ -193,7 +196,7 @@ final class MapDrawing {
     }
 
     /** Bent to its left, so that flows in both directions do not cover each other. */
-    private ChannelMap.Arrow arrow(GoodsFlow flow, Outline from, Outline to, long most) {
+    private ChannelMap.Arrow arrow(GoodsFlow flow, MapOutline from, MapOutline to, long most) {
         int x = view.x(to);
         int y = view.y(to);
         double bendX = (view.x(from) + x) / 2.0 + (y - view.y(from)) * BEND;
@@ -232,7 +235,7 @@ final class MapDrawing {
     private List<ChannelMap.Label> labels() {
         List<ChannelMap.Label> labels = new ArrayList<>();
         List<Box> taken = new ArrayList<>();
-        for (Outline region : checked.stream()
+        for (MapOutline region : checked.stream()
                 .sorted(Comparator.comparingLong(one -> -sum(one).outside().items()))
                 .limit(LABELS_MAX)
                 .toList()) {

@@ -2,9 +2,9 @@ package com.jitrace.app.web.console.flow;
 
 import com.jitrace.app.channel.flow.GoodsFlow;
 import com.jitrace.app.channel.flow.PlaceSum;
-import com.jitrace.app.geo.Outline;
-import com.jitrace.app.geo.Outline.Box;
-import com.jitrace.app.geo.Outlines;
+import com.jitrace.app.geo.MapOutline;
+import com.jitrace.app.geo.MapOutline.Box;
+import com.jitrace.app.geo.MapOutlines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +47,8 @@ record MapView(Box box, List<String> countries) {
                 .toList();
         List<String> regions = placed.stream().map(PlaceSum::place).toList();
         return Stream.concat(main.stream(), regions.stream().filter(region -> main.contains(country(region))))
-                .flatMap(code -> Outlines.find(code).stream())
-                .map(Outline::box)
+                .flatMap(code -> MapOutlines.find(code).stream())
+                .map(MapOutline::box)
                 .reduce(Box::with)
                 .map(box -> new MapView(
                         framed(box),
@@ -61,8 +61,8 @@ record MapView(Box box, List<String> countries) {
     /** Shows one region with its cities. */
     static Optional<MapView> ofRegion(String region, List<PlaceSum> cities) {
         return Stream.concat(Stream.of(region), cities.stream().map(PlaceSum::place))
-                .flatMap(code -> Outlines.find(code).stream())
-                .map(Outline::box)
+                .flatMap(code -> MapOutlines.find(code).stream())
+                .map(MapOutline::box)
                 .reduce(Box::with)
                 .map(box -> new MapView(framed(box), List.of(country(region))));
     }
@@ -101,15 +101,15 @@ record MapView(Box box, List<String> countries) {
         return (double) WIDTH / box.width();
     }
 
-    int x(Outline outline) {
+    int x(MapOutline outline) {
         return (int) Math.round((outline.x() - box.left()) * pixelsPerUnit());
     }
 
-    int y(Outline outline) {
+    int y(MapOutline outline) {
         return (int) Math.round((outline.y() - box.top()) * pixelsPerUnit());
     }
 
-    boolean shows(Outline outline) {
+    boolean shows(MapOutline outline) {
         return box.overlaps(outline.box());
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.flow;
 
 import com.jitrace.app.geo.Cities;
-import com.jitrace.app.geo.Outline;
-import com.jitrace.app.geo.Outlines;
+import com.jitrace.app.geo.MapOutline;
+import com.jitrace.app.geo.MapOutlines;
 import com.jitrace.app.goods.transport.Waypoint;
 import com.jitrace.app.text.Language;
 import java.util.ArrayList;
@@ -43,8 +43,8 @@ public record WayMap(
         MapView view = new MapView(frame(points), List.of());
         List<Pixel> pixels = points.stream()
                 .map(point -> new Pixel(
-                        (int) Math.round((Outline.xOf(point) - view.box().left()) * view.pixelsPerUnit()),
-                        (int) Math.round((Outline.yOf(point) - view.box().top()) * view.pixelsPerUnit())))
+                        (int) Math.round((MapOutline.xOf(point) - view.box().left()) * view.pixelsPerUnit()),
+                        (int) Math.round((MapOutline.yOf(point) - view.box().top()) * view.pixelsPerUnit())))
                 .toList();
         StringBuilder line = new StringBuilder("M" + pixels.getFirst());
         StringBuilder jumps = new StringBuilder();
@@ -57,10 +57,10 @@ public record WayMap(
                 jumps.append('M').append(pixels.get(at - 1)).append('L').append(pixels.get(at));
             }
         }
-        List<Outline> land = Outlines.world().stream().filter(view::shows).toList();
+        List<MapOutline> land = MapOutlines.world().stream().filter(view::shows).toList();
         return new WayMap(
                 MapView.viewBox(view.box()),
-                land.stream().map(Outline::path).toList(),
+                land.stream().map(MapOutline::path).toList(),
                 regions(view, land),
                 line.toString(),
                 jumps.toString(),
@@ -74,22 +74,22 @@ public record WayMap(
         return to.jumpKm() > 0 || (from.jumpKm() > 0 && from.number() > to.number());
     }
 
-    private static Outline.Box frame(List<Cities.Point> points) {
-        DoubleSummaryStatistics x = points.stream().mapToDouble(Outline::xOf).summaryStatistics();
-        DoubleSummaryStatistics y = points.stream().mapToDouble(Outline::yOf).summaryStatistics();
+    private static MapOutline.Box frame(List<Cities.Point> points) {
+        DoubleSummaryStatistics x = points.stream().mapToDouble(MapOutline::xOf).summaryStatistics();
+        DoubleSummaryStatistics y = points.stream().mapToDouble(MapOutline::yOf).summaryStatistics();
         double margin = MARGIN * Math.max(x.getMax() - x.getMin(), y.getMax() - y.getMin());
-        return MapView.framed(new Outline.Box(
+        return MapView.framed(new MapOutline.Box(
                 (int) (x.getMin() - margin), (int) (y.getMin() - margin), (int) (x.getMax() + margin), (int)
                         (y.getMax() + margin)));
     }
 
-    private static List<String> regions(MapView view, List<Outline> countries) {
+    private static List<String> regions(MapView view, List<MapOutline> countries) {
         return view.box().width() > REGIONS_UP_TO_UNITS
                 ? List.of()
                 : countries.stream()
-                        .flatMap(country -> Outlines.of(country.code()).stream())
-                        .filter(part -> part.kind() == Outline.Kind.REGION && view.shows(part))
-                        .map(Outline::path)
+                        .flatMap(country -> MapOutlines.of(country.code()).stream())
+                        .filter(part -> part.kind() == MapOutline.Kind.REGION && view.shows(part))
+                        .map(MapOutline::path)
                         .toList();
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.form;
 
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -21,10 +21,10 @@ public class ListMessages {
     }
 
     /** Goes to the page with a message, or stays and shows the faults. */
-    public @Nullable String tell(String page, String key, ListOutcome outcome) {
+    public @Nullable String tell(String page, String key, SaveResult outcome) {
         return switch (outcome) {
-            case ListOutcome.Stored stored -> shell.go(page, key, stored.added(), stored.changed());
-            case ListOutcome.NotStored not -> refuse(not.faults());
+            case SaveResult.Stored stored -> shell.go(page, key, stored.added(), stored.changed());
+            case SaveResult.NotStored not -> refuse(not.faults());
         };
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.form;
 
 import com.jitrace.app.extension.PackField;
-import com.jitrace.app.goods.media.TakingFiles;
-import com.jitrace.app.web.console.input.SentFile;
+import com.jitrace.app.goods.media.MediaUploadService;
+import com.jitrace.app.web.console.input.UploadedFormFile;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class PackInputs {
     private final Shell shell;
-    private final TakingFiles takingFiles;
+    private final MediaUploadService mediaUploadService;
 
     @Inject
-    PackInputs(Shell shell, TakingFiles takingFiles) {
-        this.takingFiles = takingFiles;
+    PackInputs(Shell shell, MediaUploadService mediaUploadService) {
+        this.mediaUploadService = mediaUploadService;
         this.shell = shell;
     }
 
@@ -35,7 +35,7 @@ public class PackInputs {
         FacesContext context = FacesContext.getCurrentInstance();
         Map<String, String> all = new HashMap<>(context.getExternalContext().getRequestParameterMap());
         context.getAttributes().forEach((name, value) -> {
-            if (value instanceof TakingFiles.Taken file) {
+            if (value instanceof MediaUploadService.Taken file) {
                 all.put(name.toString(), file.hash());
             }
         });
@@ -54,19 +54,20 @@ public class PackInputs {
             this.parameter = parameter;
         }
 
-        public @Nullable SentFile getSent() {
+        public @Nullable UploadedFormFile getSent() {
             return null;
         }
 
-        public void setSent(@Nullable SentFile sent) throws IOException {
+        public void setSent(@Nullable UploadedFormFile sent) throws IOException {
             if (sent == null) {
                 return;
             }
             FacesContext context = FacesContext.getCurrentInstance();
             try (InputStream in = sent.getInputStream()) {
-                switch (takingFiles.takeDocument(in)) {
-                    case TakingFiles.Taken file -> context.getAttributes().put(parameter, file);
-                    case TakingFiles.NotTaken why -> {
+                switch (mediaUploadService.takeDocument(in)) {
+                    case MediaUploadService.Taken file ->
+                        context.getAttributes().put(parameter, file);
+                    case MediaUploadService.NotTaken why -> {
                         shell.refuse(shell.say(why.reason(), why.megabytesMax()));
                         // the step must not be recorded without it
                         context.renderResponse();

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.form;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -23,7 +23,7 @@ public final class PlaceForm {
     }
 
     public void show(PlaceInput place, Language language) {
-        region = Areas.asTyped(place.region(), language);
+        region = AreaHierarchy.asTyped(place.region(), language);
         city = place.city();
         shown = List.of(region, city);
     }
@@ -35,7 +35,7 @@ public final class PlaceForm {
         }
         List<Cities.City> cities = Cities.called(city);
         return !cities.isEmpty()
-                && cities.stream().noneMatch(one -> Areas.overlap(region.split(" ", 2)[0], one.region()));
+                && cities.stream().noneMatch(one -> AreaHierarchy.overlap(region.split(" ", 2)[0], one.region()));
     }
 
     /** The text that was not understood. */

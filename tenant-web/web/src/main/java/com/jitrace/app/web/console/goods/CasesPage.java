@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.packing.PackingIntoCases;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.packing.CasePackingService;
 import com.jitrace.app.insight.stock.ProductListQueries;
-import com.jitrace.app.web.console.form.Numbers;
+import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.FilterOption;
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 public class CasesPage {
     private static final int EACH = 6;
 
-    private final PackingIntoCases packing;
-    private final MovementOutcome outcome;
+    private final CasePackingService casePackingService;
+    private final MovementResultMessages movementResultMessages;
     private final Shell shell;
     private final ProductListQueries productListQueries;
     private @Nullable List<FilterOption> orders;
@@ -33,26 +33,30 @@ public class CasesPage {
     private boolean pallet = true;
 
     @Inject
-    CasesPage(PackingIntoCases packing, MovementOutcome outcome, Shell shell, ProductListQueries productListQueries) {
+    CasesPage(
+            CasePackingService casePackingService,
+            MovementResultMessages movementResultMessages,
+            Shell shell,
+            ProductListQueries productListQueries) {
         this.productListQueries = productListQueries;
-        this.packing = packing;
-        this.outcome = outcome;
+        this.casePackingService = casePackingService;
+        this.movementResultMessages = movementResultMessages;
         this.shell = shell;
     }
 
     public @Nullable String pack() {
         if (place.unread()) {
-            return outcome.noPlace(place);
+            return movementResultMessages.noPlace(place);
         }
-        PackingIntoCases.Outcome done =
-                packing.pack(new PackingIntoCases.Line(range.selection(), lot.trim(), each, pallet), place.where());
-        if (done instanceof PackingIntoCases.Packed packed) {
+        CasePackingService.Outcome done = casePackingService.pack(
+                new CasePackingService.Line(range.selection(), lot.trim(), each, pallet), place.where());
+        if (done instanceof CasePackingService.Packed packed) {
             return packed.pallet().isEmpty()
                     ? shell.go("units", "cases.packed", packed.items(), packed.cases())
                     : shell.go("units", "cases.on-pallet", packed.items(), packed.cases(), packed.pallet());
         }
-        PackingIntoCases.Stopped stopped = (PackingIntoCases.Stopped) done;
-        return outcome.tell("units", "pack", new Recorded.NotRecorded(stopped.refusals()));
+        CasePackingService.Stopped stopped = (CasePackingService.Stopped) done;
+        return movementResultMessages.tell("units", "pack", new RecordingResult.NotRecorded(stopped.refusals()));
     }
 
     /** The orders for choosing, with their items that are not released. */
@@ -70,7 +74,7 @@ public class CasesPage {
     private String words(ProductListQueries.@Nullable Unreleased free) {
         return free == null
                 ? shell.say("cases.none-free")
-                : shell.say("cases.free", Numbers.of(free.first(), free.last()), free.others());
+                : shell.say("cases.free", ItemNumberConversion.of(free.first(), free.last()), free.others());
     }
 
     public RangeForm getRange() {

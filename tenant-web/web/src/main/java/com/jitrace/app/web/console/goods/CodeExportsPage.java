@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.code.CodeDownload;
-import com.jitrace.app.goods.code.FetchingCodeExports;
+import com.jitrace.app.goods.code.CodeDownloadService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.Job;
-import com.jitrace.app.web.console.form.Numbers;
+import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class CodeExportsPage {
-    private final FetchingCodeExports fetching;
+    private final CodeDownloadService codeDownloadService;
     private final CurrentUser user;
     private final Shell shell;
     private @Nullable List<Row> rows;
@@ -27,8 +27,8 @@ public class CodeExportsPage {
     private String link = "";
 
     @Inject
-    CodeExportsPage(FetchingCodeExports fetching, CurrentUser user, Shell shell) {
-        this.fetching = fetching;
+    CodeExportsPage(CodeDownloadService codeDownloadService, CurrentUser user, Shell shell) {
+        this.codeDownloadService = codeDownloadService;
         this.user = user;
         this.shell = shell;
     }
@@ -58,7 +58,7 @@ public class CodeExportsPage {
 
     public List<Row> all() {
         if (rows == null) {
-            rows = fetching.exports().stream()
+            rows = codeDownloadService.exports().stream()
                     .filter(job -> isShown(job.subject()))
                     .map(this::row)
                     .toList();
@@ -68,15 +68,15 @@ public class CodeExportsPage {
 
     /** Creates a link, which is shown only in this answer. */
     public @Nullable String makeLink(String job) {
-        FetchingCodeExports.Linking outcome = fetching.link(job);
-        if (outcome instanceof FetchingCodeExports.Linked made) {
+        CodeDownloadService.Linking outcome = codeDownloadService.link(job);
+        if (outcome instanceof CodeDownloadService.Linked made) {
             link = "/api/v1/exports/links/" + made.token();
 
             return null;
         }
         return shell.refuse(shell.say(
-                outcome instanceof FetchingCodeExports.TooMany ? "export.too-many-links" : "export.gone",
-                FetchingCodeExports.LINKS_MAX));
+                outcome instanceof CodeDownloadService.TooMany ? "export.too-many-links" : "export.gone",
+                CodeDownloadService.LINKS_MAX));
     }
 
     /** The link that was just made, or "". */
@@ -86,7 +86,7 @@ public class CodeExportsPage {
 
     public List<Download> downloads() {
         if (downloads == null) {
-            downloads = fetching.downloads().stream()
+            downloads = codeDownloadService.downloads().stream()
                     .filter(one -> isShown(one.ref()))
                     .map(this::download)
                     .toList();
@@ -126,7 +126,8 @@ public class CodeExportsPage {
         int last = Math.toIntExact(asked.whole("last"));
         boolean labels = !asked.text("format").equals("CSV");
         boolean secret = !labels && (asked.get("secret").isEmpty() || asked.whole("secret") == 1);
-        return shell.say("export.what", last - first + 1, asked.text("batch"), Numbers.of(first, last)) + " · "
+        return shell.say("export.what", last - first + 1, asked.text("batch"), ItemNumberConversion.of(first, last))
+                + " · "
                 + shell.say(
                         labels
                                 ? "export." + asked.text("format").toLowerCase(Locale.ROOT)

@@ -4,9 +4,9 @@ import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.organisation.job.Job;
-import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.console.layout.Submissions;
+import com.jitrace.app.web.console.layout.SubmissionList;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -18,21 +18,21 @@ import java.util.Objects;
 public class CodeOrderRows {
     private final ProductListQueries productListQueries;
     private final GoodsNameQueries goodsNameQueries;
-    private final Submissions submissions;
-    private final Jobs jobs;
+    private final SubmissionList submissionList;
+    private final JobService jobService;
     private final Shell shell;
 
     @Inject
     CodeOrderRows(
             ProductListQueries productListQueries,
             GoodsNameQueries goodsNameQueries,
-            Submissions submissions,
-            Jobs jobs,
+            SubmissionList submissionList,
+            JobService jobService,
             Shell shell) {
         this.productListQueries = productListQueries;
         this.goodsNameQueries = goodsNameQueries;
-        this.submissions = submissions;
-        this.jobs = jobs;
+        this.submissionList = submissionList;
+        this.jobService = jobService;
         this.shell = shell;
     }
 
@@ -71,13 +71,13 @@ public class CodeOrderRows {
     }
 
     private Row row(CodeBatch batch, String name, boolean certified) {
-        Job job = certified ? null : jobs.find(batch.jobId()).orElse(null);
+        Job job = certified ? null : jobService.find(batch.jobId()).orElse(null);
         String state;
         String advice = "";
         if (certified) {
             state = "final";
         } else if (batch.state() == CodeBatch.State.SENT) {
-            Submissions.Row sent = submissions.of(batch.outboxId());
+            SubmissionList.Row sent = submissionList.of(batch.outboxId());
             state = sent.state();
             advice = sent.advice();
         } else if (batch.state() == CodeBatch.State.ORDERED) {

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.code.CancellingCodes;
-import com.jitrace.app.goods.code.ExportingCodes;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.code.CodeCancellationService;
+import com.jitrace.app.goods.code.CodeExportService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseRange;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.web.console.form.PlaceForm;
@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class CodeRangePage {
-    private final ExportingCodes exporting;
-    private final RecordingMovements movements;
-    private final CancellingCodes cancelling;
+    private final CodeExportService codeExportService;
+    private final MovementService movementService;
+    private final CodeCancellationService codeCancellationService;
     private final Shell shell;
 
     @Inject
-    private MovementOutcome outcome;
+    private MovementResultMessages movementResultMessages;
 
     private final RangeForm range = new RangeForm();
     private final PlaceForm place = new PlaceForm();
@@ -33,10 +33,14 @@ public class CodeRangePage {
     private String confirmation = "";
 
     @Inject
-    CodeRangePage(ExportingCodes exporting, RecordingMovements movements, CancellingCodes cancelling, Shell shell) {
-        this.exporting = exporting;
-        this.movements = movements;
-        this.cancelling = cancelling;
+    CodeRangePage(
+            CodeExportService codeExportService,
+            MovementService movementService,
+            CodeCancellationService codeCancellationService,
+            Shell shell) {
+        this.codeExportService = codeExportService;
+        this.movementService = movementService;
+        this.codeCancellationService = codeCancellationService;
         this.shell = shell;
     }
 
@@ -49,21 +53,22 @@ public class CodeRangePage {
     public @Nullable String export() {
         Selection.Range wanted = range.selection();
         String file = secret ? "csv" : "print";
-        ExportingCodes.Asking asking = exporting.ask(wanted.ref(), file, wanted.first(), wanted.last());
-        return asking instanceof ExportingCodes.Asked asked
+        CodeExportService.Asking asking = codeExportService.ask(wanted.ref(), file, wanted.first(), wanted.last());
+        return asking instanceof CodeExportService.Asked asked
                 ? shell.go("codes?batch=" + wanted.ref(), "export.asked", asked.codes(), asked.of())
                 : shell.refuse(shell.say(
-                        ((ExportingCodes.NotAsked) asking).code(), ((ExportingCodes.NotAsked) asking).argument()));
+                        ((CodeExportService.NotAsked) asking).code(),
+                        ((CodeExportService.NotAsked) asking).argument()));
     }
 
     public @Nullable String release() {
         Selection.Range wanted = range.selection();
         return place.unread()
-                ? outcome.noPlace(place)
-                : outcome.tell(
+                ? movementResultMessages.noPlace(place)
+                : movementResultMessages.tell(
                         "codes?batch=" + wanted.ref(),
                         "release",
-                        movements.record(new ReleaseRange(wanted, place.where())));
+                        movementService.record(new ReleaseRange(wanted, place.where())));
     }
 
     public @Nullable String cancel() {
@@ -72,11 +77,13 @@ public class CodeRangePage {
                 || !confirmation.trim().toUpperCase(Locale.ROOT).equals(wanted.ref())) {
             return shell.refuseAt("confirmation", shell.say("cancel.not-confirmed"));
         }
-        CancellingCodes.Cancellation end = cancelling.cancel(wanted.ref(), wanted.first(), wanted.last());
-        return end instanceof CancellingCodes.Waiting waiting
+        CodeCancellationService.Cancellation end =
+                codeCancellationService.cancel(wanted.ref(), wanted.first(), wanted.last());
+        return end instanceof CodeCancellationService.Waiting waiting
                 ? shell.go("codes?batch=" + wanted.ref(), "cancel.sent", waiting.codes())
                 : shell.refuse(shell.say(
-                        ((CancellingCodes.NotCancelled) end).code(), ((CancellingCodes.NotCancelled) end).argument()));
+                        ((CodeCancellationService.NotCancelled) end).code(),
+                        ((CodeCancellationService.NotCancelled) end).argument()));
     }
 
     public RangeForm getRange() {

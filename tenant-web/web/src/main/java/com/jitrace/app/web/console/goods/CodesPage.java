@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.insight.stock.ProductListQueries;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class CodesPage {
-    private final OrderingCodes ordering;
+    private final CodeOrderService codeOrderService;
     private final ProductListQueries productListQueries;
     private final Shell shell;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final CodeOrderRows orderRows;
 
     private String product = "";
@@ -31,51 +31,52 @@ public class CodesPage {
 
     @Inject
     CodesPage(
-            OrderingCodes ordering,
+            CodeOrderService codeOrderService,
             ProductListQueries productListQueries,
             Shell shell,
-            Here here,
+            PageAddress pageAddress,
             CodeOrderRows orderRows) {
-        this.ordering = ordering;
+        this.codeOrderService = codeOrderService;
         this.productListQueries = productListQueries;
         this.shell = shell;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.orderRows = orderRows;
     }
 
     @PostConstruct
     void begin() {
-        product = here.text("product");
+        product = pageAddress.text("product");
     }
 
     public @Nullable String order() {
-        OrderingCodes.Order outcome = ordering.order(product, count);
-        if (outcome instanceof OrderingCodes.NotOrdered not) {
+        CodeOrderService.Order outcome = codeOrderService.order(product, count);
+        if (outcome instanceof CodeOrderService.NotOrdered not) {
             return shell.refuseAt(product.isEmpty() ? "product" : "count", shell.say(not.code(), not.argument()));
         }
-        return shell.go("codes", "codes.ordered", count, ((OrderingCodes.Ordered) outcome).ref());
+        return shell.go("codes", "codes.ordered", count, ((CodeOrderService.Ordered) outcome).ref());
     }
 
     /** Codes that can still be ordered. */
     public long left() {
         if (left < 0) {
-            left = ordering.left();
+            left = codeOrderService.left();
         }
         return left;
     }
 
     public int most() {
-        return OrderingCodes.CODES_MAX;
+        return CodeOrderService.CODES_MAX;
     }
 
     public RowSource<CodeOrderRows.Row> rows() {
-        return query -> productListQueries.orders(here.text("product"), query).load(orderRows::of);
+        return query ->
+                productListQueries.orders(pageAddress.text("product"), query).load(orderRows::of);
     }
 
     /** The order that the address names, if it is on the chain. */
     public List<CodeOrderRows.Row> opened() {
         if (opened == null) {
-            opened = ordering.find(here.text("batch")).stream()
+            opened = codeOrderService.find(pageAddress.text("batch")).stream()
                     .flatMap(one -> orderRows.of(List.of(one)).stream())
                     .filter(CodeOrderRows.Row::isThere)
                     .toList();
@@ -86,7 +87,7 @@ public class CodesPage {
     /** How many items of the opened order have this status. */
     public long items(String status) {
         if (items == null) {
-            items = productListQueries.itemsOf(here.text("batch"));
+            items = productListQueries.itemsOf(pageAddress.text("batch"));
         }
         return items.getOrDefault(status, 0L);
     }

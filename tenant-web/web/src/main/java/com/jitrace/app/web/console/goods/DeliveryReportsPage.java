@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.delivery.DeliveryDecision;
+import com.jitrace.app.goods.delivery.DeliverySettlementService;
 import com.jitrace.app.goods.delivery.DeliveryState;
 import com.jitrace.app.goods.delivery.ReportedPieces;
-import com.jitrace.app.goods.delivery.SettlingDeliveries;
 import com.jitrace.app.goods.selection.Pieces;
 import com.jitrace.app.sync.readmodel.Run;
-import com.jitrace.app.web.console.form.Numbers;
+import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.faces.view.ViewScoped;
@@ -33,7 +33,7 @@ public class DeliveryReportsPage implements Serializable {
     private static final long serialVersionUID = 1L;
 
     @Inject
-    private SettlingDeliveries settling;
+    private DeliverySettlementService deliverySettlementService;
 
     @Inject
     private TraceNames names;
@@ -49,7 +49,7 @@ public class DeliveryReportsPage implements Serializable {
 
     private List<ReportedPieces> lines() {
         if (lines == null) {
-            lines = List.copyOf(settling.all());
+            lines = List.copyOf(deliverySettlementService.all());
         }
         return lines;
     }
@@ -106,7 +106,7 @@ public class DeliveryReportsPage implements Serializable {
         Pieces.Stretch first = all.getFirst();
         String product = names.productOf(first.ref());
         return (product.isEmpty() ? "" : product + " · ") + first.ref() + " "
-                + Numbers.of(first.span().first(), first.span().last()) + (all.size() > 1 ? " …" : "")
+                + ItemNumberConversion.of(first.span().first(), first.span().last()) + (all.size() > 1 ? " …" : "")
                 + (line.outermost().isEmpty() ? "" : " · " + shell.say("goods.named-unit", line.outermost()));
     }
 
@@ -167,12 +167,12 @@ public class DeliveryReportsPage implements Serializable {
         DeliveryDecision done = decision;
         for (String report :
                 row(line).stream().map(ReportedPieces::report).distinct().toList()) {
-            switch (settling.settle(report, decision, Optional.empty())) {
-                case SettlingDeliveries.Settled settled -> {
+            switch (deliverySettlementService.settle(report, decision, Optional.empty())) {
+                case DeliverySettlementService.Settled settled -> {
                     items += settled.items();
                     done = settled.done();
                 }
-                case SettlingDeliveries.NotSettled not -> {
+                case DeliverySettlementService.NotSettled not -> {
                     lines = null;
                     return shell.refuse(not.refusal().sentence(shell.text()));
                 }

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.despatch.DespatchQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.app.web.security.PageAccess;
@@ -27,7 +27,7 @@ public class DespatchesPage {
     private final DespatchQueries despatchQueries;
     private final GoodsNameQueries goodsNameQueries;
     private final CurrentUser user;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
@@ -35,24 +35,24 @@ public class DespatchesPage {
             DespatchQueries despatchQueries,
             GoodsNameQueries goodsNameQueries,
             CurrentUser user,
-            Here here,
+            PageAddress pageAddress,
             Shell shell) {
         this.despatchQueries = despatchQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.user = user;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     public RowSource<Despatch> rows() {
-        return query -> here.text("id").isEmpty() ? despatchQueries.page(query) : ListRows.of(chosen(), query);
+        return query -> pageAddress.text("id").isEmpty() ? despatchQueries.page(query) : ListRows.of(chosen(), query);
     }
 
     public List<Despatch> chosen() {
         if (chosen == null) {
-            chosen = here.text("id").isEmpty()
+            chosen = pageAddress.text("id").isEmpty()
                     ? List.of()
-                    : despatchQueries.find(here.text("id")).stream().toList();
+                    : despatchQueries.find(pageAddress.text("id")).stream().toList();
         }
         return chosen;
     }
@@ -94,7 +94,7 @@ public class DespatchesPage {
     /** A number that several despatches have would not name this one. */
     public String countAddress(Despatch despatch) {
         return "/console/incoming.xhtml?open=count&despatch="
-                + here.encoded(
+                + pageAddress.encoded(
                         despatchQueries.list(despatch.name(), false, 0).size() == 1 ? despatch.name() : despatch.id());
     }
 

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.movement.step.TableAct;
-import com.jitrace.app.goods.packing.NumberingUnits;
-import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.goods.packing.SsccService;
+import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.web.console.input.ChoiceSource;
 import com.jitrace.app.web.console.layout.HomePage;
 import jakarta.enterprise.context.RequestScoped;
@@ -22,27 +22,27 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class GoodsChoices {
-    private @Nullable List<Partners.Addressee> firstAddressees;
+    private @Nullable List<PartnerLookup.Addressee> firstAddressees;
 
-    private final Partners partners;
-    private final NumberingUnits numbering;
-    private final LastPlaces places;
+    private final PartnerLookup partnerLookup;
+    private final SsccService ssccService;
+    private final LastPlaceService lastPlaceService;
     private final HomePage home;
     private final CurrentUser user;
     private final Clock clock;
 
     @Inject
     GoodsChoices(
-            Partners partners,
-            NumberingUnits numbering,
-            LastPlaces places,
+            PartnerLookup partnerLookup,
+            SsccService ssccService,
+            LastPlaceService lastPlaceService,
             HomePage home,
             CurrentUser user,
             Clock clock) {
         this.clock = clock;
-        this.partners = partners;
-        this.numbering = numbering;
-        this.places = places;
+        this.partnerLookup = partnerLookup;
+        this.ssccService = ssccService;
+        this.lastPlaceService = lastPlaceService;
         this.home = home;
         this.user = user;
     }
@@ -83,9 +83,9 @@ public class GoodsChoices {
     }
 
     /** Enough of them to tell none from one and from several. */
-    public List<Partners.Addressee> firstAddressees() {
+    public List<PartnerLookup.Addressee> firstAddressees() {
         if (firstAddressees == null) {
-            firstAddressees = partners.search(user.required().organisation(), "", 2);
+            firstAddressees = partnerLookup.search(user.required().organisation(), "", 2);
         }
         return firstAddressees;
     }
@@ -93,25 +93,25 @@ public class GoodsChoices {
     /** The addressees to which this organisation can ship, found by name or number. */
     public ChoiceSource addressees() {
         return (typed, countMax) -> ChoiceSource.labels(
-                partners.search(user.required().organisation(), typed, countMax).stream(),
-                Partners.Addressee::party,
-                Partners.Addressee::label);
+                partnerLookup.search(user.required().organisation(), typed, countMax).stream(),
+                PartnerLookup.Addressee::party,
+                PartnerLookup.Addressee::label);
     }
 
     /** Whether the brand can create an SSCC for a new unit. */
     public boolean isNumbering() {
-        return home.isBrand() && numbering.isPossible();
+        return home.isBrand() && ssccService.isPossible();
     }
 
     Optional<Sscc> nextSscc() {
-        return numbering.next();
+        return ssccService.next();
     }
 
     Optional<PlaceInput> lastPlace() {
-        return places.last();
+        return lastPlaceService.last();
     }
 
     void keepPlace(PlaceInput place) {
-        places.keep(place);
+        lastPlaceService.keep(place);
     }
 }

@@ -18,7 +18,7 @@ import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.GoodsList;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -50,21 +50,21 @@ public class GoodsPage {
     private final GoodsChoices choices;
     private final MovementSubmitter submitter;
     private final GoodsList list;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    GoodsPage(GoodsChoices choices, MovementSubmitter submitter, GoodsList list, Here here, Shell shell) {
+    GoodsPage(GoodsChoices choices, MovementSubmitter submitter, GoodsList list, PageAddress pageAddress, Shell shell) {
         this.choices = choices;
         this.submitter = submitter;
         this.list = list;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     @PostConstruct
     void begin() {
-        codes = here.text("scanned");
+        codes = pageAddress.text("scanned");
         choices.lastPlace().ifPresent(last -> place.show(last, shell.text().language()));
     }
 
@@ -77,7 +77,7 @@ public class GoodsPage {
     /** Records the chosen act. Every button of the form comes here, because the Enter key presses the first one, even if it is hidden. */
     public @Nullable String record() {
         place.where().ifPresent(choices::keepPlace);
-        return switch (here.text("act")) {
+        return switch (pageAddress.text("act")) {
             case "release" -> release();
             case "ship" -> ship(ShipGoods.PartialCase.ASK);
             case "receive" -> submit("receive", where -> new ReceiveGoods(contents(), where));
@@ -96,11 +96,12 @@ public class GoodsPage {
     /** The row of a new order may have more items than one record takes. */
     private @Nullable String release() {
 
-        if (!(here.text("release-lot") + expires).isEmpty()) {
+        if (!(pageAddress.text("release-lot") + expires).isEmpty()) {
             LotDays days = new LotDays(Optional.empty(), named(expires).map(LocalDate::parse), Optional.empty());
 
             return submit(
-                    "release", where -> new ReleaseGoods(contents(), named(here.text("release-lot")), days, where));
+                    "release",
+                    where -> new ReleaseGoods(contents(), named(pageAddress.text("release-lot")), days, where));
         }
         if (contents() instanceof Selection.OfRanges(List<Selection.Range> ranges) && ranges.size() == 1) {
             return submit("release", where -> new ReleaseRange(ranges.getFirst(), where));
@@ -134,12 +135,12 @@ public class GoodsPage {
 
     private @Nullable String sell() {
         return !place.unread() && place.where().isEmpty()
-                ? shell.refuseAt(here.text("place-field"), shell.say("goods.no-region"))
+                ? shell.refuseAt(pageAddress.text("place-field"), shell.say("goods.no-region"))
                 : submit("sell", where -> new SellGoods(contents(), where.orElseThrow()));
     }
 
     private boolean isTransfer() {
-        return here.text("act").equals("partner-transfer");
+        return pageAddress.text("act").equals("partner-transfer");
     }
 
     /** It has a field of its own, because the other one is filled in with the brand's place. */

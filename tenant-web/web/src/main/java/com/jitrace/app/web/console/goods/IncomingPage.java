@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.delivery.DeliveryComparison;
+import com.jitrace.app.goods.delivery.DeliveryReceiptService;
 import com.jitrace.app.goods.delivery.Discrepancy;
-import com.jitrace.app.goods.delivery.ReceivingGoods;
-import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.recording.LastPlaces;
-import com.jitrace.app.web.console.form.Numbers;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.recording.LastPlaceService;
+import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class IncomingPage {
-    private final ReceivingGoods receiving;
+    private final DeliveryReceiptService deliveryReceiptService;
     private final Shell shell;
 
     @Inject
-    private MovementOutcome outcome;
+    private MovementResultMessages movementResultMessages;
 
     @Inject
-    private LastPlaces places;
+    private LastPlaceService lastPlaceService;
 
     private String codes = "";
     private String despatch = "";
@@ -39,41 +39,43 @@ public class IncomingPage {
     private @Nullable DeliveryComparison comparison;
 
     @Inject
-    IncomingPage(ReceivingGoods receiving, Shell shell) {
-        this.receiving = receiving;
+    IncomingPage(DeliveryReceiptService deliveryReceiptService, Shell shell) {
+        this.deliveryReceiptService = deliveryReceiptService;
         this.shell = shell;
     }
 
     @PostConstruct
     void begin() {
         despatch = shell.parameter("despatch");
-        places.last().ifPresent(last -> place.show(last, shell.text().language()));
+        lastPlaceService.last().ifPresent(last -> place.show(last, shell.text().language()));
     }
 
     public record Row(String kind, String subject, int items) {}
 
     /** Compares the scanned pieces, and fills in the missing ones so that the user sees what will be reported to the sender. */
     public @Nullable String compare() {
-        comparison = receiving.compare(typed(), lines(damaged), despatch).orElse(null);
+        comparison = deliveryReceiptService
+                .compare(typed(), lines(damaged), despatch)
+                .orElse(null);
         if (comparison == null) {
-            return shell.refuseAt("despatch", ReceivingGoods.UNKNOWN_DESPATCH.sentence(shell.text()));
+            return shell.refuseAt("despatch", DeliveryReceiptService.UNKNOWN_DESPATCH.sentence(shell.text()));
         }
         missing = comparison.differences().stream()
                 .filter(one -> one.kind() == DeliveryComparison.Kind.MISSING)
-                .map(one -> Numbers.forPeople(one.subject()))
+                .map(one -> ItemNumberConversion.forPeople(one.subject()))
                 .collect(Collectors.joining("\n"));
         return null;
     }
 
     public @Nullable String receive() {
         if (place.unread()) {
-            return outcome.noPlace(place);
+            return movementResultMessages.noPlace(place);
         }
-        place.where().ifPresent(places::keep);
-        ReceivingGoods.Count count =
-                new ReceivingGoods.Count(typed(), lines(damaged), lines(missing), observe, despatch);
-        ReceivingGoods.Receipt receipt = receiving.receive(count, place.where());
-        if (receipt instanceof ReceivingGoods.Received received) {
+        place.where().ifPresent(lastPlaceService::keep);
+        DeliveryReceiptService.Count count =
+                new DeliveryReceiptService.Count(typed(), lines(damaged), lines(missing), observe, despatch);
+        DeliveryReceiptService.Receipt receipt = deliveryReceiptService.receive(count, place.where());
+        if (receipt instanceof DeliveryReceiptService.Received received) {
             if (!despatch.isBlank()) {
                 return shell.go("despatches", "despatch.counted", received.items());
             }
@@ -81,16 +83,19 @@ public class IncomingPage {
                     ? shell.go("incoming", "goods.recorded.receive", received.items())
                     : shell.go("incoming", "delivery.received", received.items(), received.reported());
         }
-        return outcome.tell(
-                "incoming", "receive", new Recorded.NotRecorded(((ReceivingGoods.NotReceived) receipt).refusals()));
+        return movementResultMessages.tell(
+                "incoming",
+                "receive",
+                new RecordingResult.NotRecorded(((DeliveryReceiptService.NotReceived) receipt).refusals()));
     }
 
     /** The scanned texts; scanners may put several codes into one line. */
     private List<String> typed() {
         return codes.lines()
-                .flatMap(line -> Numbers.isStretch(line) ? Stream.of(line) : Stream.of(line.split("[\\s,;]+")))
+                .flatMap(line ->
+                        ItemNumberConversion.isStretch(line) ? Stream.of(line) : Stream.of(line.split("[\\s,;]+")))
                 .filter(one -> !one.isBlank())
-                .map(Numbers::fromPeople)
+                .map(ItemNumberConversion::fromPeople)
                 .toList();
     }
 
@@ -99,7 +104,7 @@ public class IncomingPage {
         return text.lines()
                 .flatMap(line -> Stream.of(line.split("[,;]")))
                 .filter(one -> !one.isBlank())
-                .map(Numbers::fromPeople)
+                .map(ItemNumberConversion::fromPeople)
                 .toList();
     }
 
@@ -122,11 +127,11 @@ public class IncomingPage {
 
     /** The subject of a difference, with items counted from 1. */
     public String subject(String subject) {
-        return Numbers.forPeople(subject);
+        return ItemNumberConversion.forPeople(subject);
     }
 
     public List<Discrepancy> kept() {
-        return receiving.discrepancies();
+        return deliveryReceiptService.discrepancies();
     }
 
     public String getCodes() {

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.extension.FieldSet;
-import com.jitrace.app.goods.lot.DatingLots;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.LotForm;
+import com.jitrace.app.goods.lot.LotService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.form.PackInputs;
-import com.jitrace.app.web.console.insight.Phrases;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class LotsPage {
-    private final DatingLots dating;
+    private final LotService lotService;
     private final ListMessages messages;
-    private final Phrases phrases;
-    private final Here here;
+    private final DisplayTexts displayTexts;
+    private final PageAddress pageAddress;
     private final Clock clock;
     private String product = "";
     private String lot = "";
@@ -37,19 +37,26 @@ public class LotsPage {
     private Map<String, String> attributes = Map.of();
 
     @Inject
-    LotsPage(DatingLots dating, ListMessages messages, Phrases phrases, Here here, Clock clock) {
-        this.dating = dating;
+    LotsPage(
+            LotService lotService,
+            ListMessages messages,
+            DisplayTexts displayTexts,
+            PageAddress pageAddress,
+            Clock clock) {
+        this.lotService = lotService;
         this.messages = messages;
-        this.phrases = phrases;
-        this.here = here;
+        this.displayTexts = displayTexts;
+        this.pageAddress = pageAddress;
         this.clock = clock;
     }
 
     @PostConstruct
     void begin() {
-        for (DatingLots.LotRow row : here.text("id").isEmpty()
-                ? List.<DatingLots.LotRow>of()
-                : dating.page(new ListQuery(here.text("id"), "", false, 1, 1)).rows()) {
+        for (LotService.LotRow row : pageAddress.text("id").isEmpty()
+                ? List.<LotService.LotRow>of()
+                : lotService
+                        .page(new ListQuery(pageAddress.text("id"), "", false, 1, 1))
+                        .rows()) {
             product = row.productId();
             lot = row.label();
             attributes = row.attributes();
@@ -59,28 +66,28 @@ public class LotsPage {
         }
     }
 
-    public RowSource<DatingLots.LotRow> rows() {
-        return dating::page;
+    public RowSource<LotService.LotRow> rows() {
+        return lotService::page;
     }
 
-    public String made(DatingLots.LotRow row) {
-        return row.days().made().map(phrases::date).orElse("");
+    public String made(LotService.LotRow row) {
+        return row.days().made().map(displayTexts::date).orElse("");
     }
 
-    public String expires(DatingLots.LotRow row) {
-        return row.days().expires().map(phrases::date).orElse("");
+    public String expires(LotService.LotRow row) {
+        return row.days().expires().map(displayTexts::date).orElse("");
     }
 
-    public String bestBefore(DatingLots.LotRow row) {
-        return row.days().bestBefore().map(phrases::date).orElse("");
+    public String bestBefore(LotService.LotRow row) {
+        return row.days().bestBefore().map(displayTexts::date).orElse("");
     }
 
-    public boolean isExpired(DatingLots.LotRow row) {
-        return row.days().isExpiredOn(phrases.localDay(clock.millis()));
+    public boolean isExpired(LotService.LotRow row) {
+        return row.days().isExpiredOn(displayTexts.localDay(clock.millis()));
     }
 
     public List<FieldSet> fields() {
-        return dating.fields();
+        return lotService.fields();
     }
 
     public Map<String, String> attributes() {
@@ -92,8 +99,9 @@ public class LotsPage {
         Map<String, String> values =
                 new HashMap<>(Map.of(LotForm.MADE, made, LotForm.EXPIRES, expires, LotForm.BEST_BEFORE, bestbefore));
         values.putAll(PackInputs.sent("lot"));
-        values.values().removeIf(value -> value.isBlank() && here.text("id").isEmpty());
-        return messages.tell("lots", "lots.saved", dating.save(new LotForm(product, lot, values)));
+        values.values()
+                .removeIf(value -> value.isBlank() && pageAddress.text("id").isEmpty());
+        return messages.tell("lots", "lots.saved", lotService.save(new LotForm(product, lot, values)));
     }
 
     public String getProduct() {

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.outcome.BlockReason;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.web.console.form.PackInputs;
 import com.jitrace.app.web.console.form.PlaceForm;
-import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.HomePage;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -30,34 +30,39 @@ public class MovementSubmitter {
 
     private String offered = "";
 
-    private final RecordingMovements movements;
-    private final MovementOutcome outcome;
+    private final MovementService movementService;
+    private final MovementResultMessages movementResultMessages;
     private final HomePage home;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    MovementSubmitter(RecordingMovements movements, MovementOutcome outcome, HomePage home, Here here, Shell shell) {
-        this.movements = movements;
-        this.outcome = outcome;
+    MovementSubmitter(
+            MovementService movementService,
+            MovementResultMessages movementResultMessages,
+            HomePage home,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.movementService = movementService;
+        this.movementResultMessages = movementResultMessages;
         this.home = home;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     @Nullable
     String submit(String act, PlaceForm place, Function<Optional<PlaceInput>, MovementCommand> command) {
         if (place.unread()) {
-            return outcome.noPlace(place);
+            return movementResultMessages.noPlace(place);
         }
         String step = STEPS_FOR_PARTNERS.getOrDefault(act, act);
-        Recorded recorded = movements.record(command.apply(place.where()), PackInputs.sent(step));
+        RecordingResult recorded = movementService.record(command.apply(place.where()), PackInputs.sent(step));
         if (step.equals("ship") && isOnly(BlockReason.TORN, recorded)) {
             offered = SHIP_WHOLE;
         } else if (act.equals("pack") && home.isReleasing() && isOnly(BlockReason.NOT_RELEASED, recorded)) {
             offered = RELEASE_AND_PACK;
         }
-        String next = outcome.tell(here.page(), act, recorded);
+        String next = movementResultMessages.tell(pageAddress.page(), act, recorded);
         if (home.isReleasing()
                 && act.equals(step)
                 && (isOnly(BlockReason.UNDER_WAY, recorded) || isOnly(BlockReason.NOT_SENT, recorded))) {
@@ -74,10 +79,10 @@ public class MovementSubmitter {
         return offered.equals(step) || !shell.parameter("f:" + step).isEmpty();
     }
 
-    private static boolean isOnly(BlockReason reason, Recorded recorded) {
+    private static boolean isOnly(BlockReason reason, RecordingResult recorded) {
         return switch (recorded) {
-            case Recorded.Waiting waiting -> false;
-            case Recorded.NotRecorded not ->
+            case RecordingResult.Waiting waiting -> false;
+            case RecordingResult.NotRecorded not ->
                 not.refusals().stream().allMatch(refusal -> refusal.code().equals(reason.code()));
         };
     }

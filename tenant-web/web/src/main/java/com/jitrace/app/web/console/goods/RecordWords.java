@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.outcome.RecordedGoods;
-import com.jitrace.app.web.console.insight.Phrases;
+import com.jitrace.app.goods.outcome.RecordedGoodsService;
+import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.HomePage;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.console.layout.Submissions;
+import com.jitrace.app.web.console.layout.SubmissionList;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,35 +18,40 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class RecordWords {
-    private final RecordedGoods recorded;
-    private final Submissions submissions;
+    private final RecordedGoodsService recordedGoodsService;
+    private final SubmissionList submissionList;
     private final HomePage home;
-    private final Phrases phrases;
+    private final DisplayTexts displayTexts;
     private final Shell shell;
-    private @Nullable Map<Long, RecordedGoods.About> all;
+    private @Nullable Map<Long, RecordedGoodsService.About> all;
     private Map<String, String> products = Map.of();
 
     @Inject
-    RecordWords(RecordedGoods recorded, Submissions submissions, HomePage home, Phrases phrases, Shell shell) {
-        this.recorded = recorded;
-        this.submissions = submissions;
+    RecordWords(
+            RecordedGoodsService recordedGoodsService,
+            SubmissionList submissionList,
+            HomePage home,
+            DisplayTexts displayTexts,
+            Shell shell) {
+        this.recordedGoodsService = recordedGoodsService;
+        this.submissionList = submissionList;
         this.home = home;
-        this.phrases = phrases;
+        this.displayTexts = displayTexts;
         this.shell = shell;
     }
 
     /** Like "Brut · 7F3KQ · 600 items · Case or pallet 0950…", or "". */
-    public String goods(Submissions.Row row) {
+    public String goods(SubmissionList.Row row) {
         if (all == null) {
             all = home.isMovingGoods()
-                    ? recorded.of(submissions.newest().stream()
-                            .map(Submissions.Row::id)
+                    ? recordedGoodsService.of(submissionList.newest().stream()
+                            .map(SubmissionList.Row::id)
                             .toList())
                     : Map.of();
-            products = phrases.products(
+            products = displayTexts.products(
                     all.values().stream().flatMap(one -> one.batches().stream()).toList());
         }
-        RecordedGoods.About about = all.get(row.id());
+        RecordedGoodsService.About about = all.get(row.id());
         List<String> parts = new ArrayList<>();
         if (about != null && about.items() > 0) {
             List<String> names = about.batches().stream()
@@ -54,15 +59,16 @@ public class RecordWords {
                     .distinct()
                     .toList();
             if (!names.isEmpty()) {
-                parts.add(phrases.some(names));
+                parts.add(displayTexts.some(names));
             }
-            parts.add(phrases.some(about.batches()));
+            parts.add(displayTexts.some(about.batches()));
             parts.add(shell.say("insight.items", about.items()));
         }
         if (about != null && about.units() > 0) {
             String named = shell.say(
                     "goods.named-unit",
-                    phrases.some(about.labels().stream().map(phrases::unit).toList()));
+                    displayTexts.some(
+                            about.labels().stream().map(displayTexts::unit).toList()));
             int more = about.units() - about.labels().size();
             parts.add(more > 0 ? shell.say("insight.and-more", named, more) : named);
         }

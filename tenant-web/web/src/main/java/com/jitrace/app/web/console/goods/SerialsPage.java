@@ -1,14 +1,14 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.goods.adoption.PermittingSerials;
 import com.jitrace.app.goods.adoption.SerialAdoptionQueries;
 import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.adoption.SerialImporter;
+import com.jitrace.app.goods.adoption.SerialPermitService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.text.WrittenNumber;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -24,29 +24,29 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class SerialsPage {
 
-    private @Nullable List<PermittingSerials.PermittedProduct> permits;
+    private @Nullable List<SerialPermitService.PermittedProduct> permits;
     private @Nullable Boolean batchAdopted;
     private String gtin = "";
     private String partnerSerials = "0";
     private boolean alone;
     private boolean random;
     private final SerialAdoptionQueries serialAdoptionQueries;
-    private final PermittingSerials permitting;
+    private final SerialPermitService serialPermitService;
     private final CurrentUser user;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
     SerialsPage(
             SerialAdoptionQueries serialAdoptionQueries,
-            PermittingSerials permitting,
+            SerialPermitService serialPermitService,
             CurrentUser user,
-            Here here,
+            PageAddress pageAddress,
             Shell shell) {
         this.serialAdoptionQueries = serialAdoptionQueries;
-        this.permitting = permitting;
+        this.serialPermitService = serialPermitService;
         this.user = user;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -61,14 +61,14 @@ public class SerialsPage {
     /** Whether the batch in the address has adopted serials, so that its items need no labels. */
     public boolean isBatchAdopted() {
         if (batchAdopted == null) {
-            batchAdopted = serialAdoptionQueries.has(here.text("batch"));
+            batchAdopted = serialAdoptionQueries.has(pageAddress.text("batch"));
         }
         return batchAdopted;
     }
 
-    public List<PermittingSerials.PermittedProduct> permits() {
+    public List<SerialPermitService.PermittedProduct> permits() {
         if (permits == null) {
-            permits = permitting.all();
+            permits = serialPermitService.all();
         }
         return permits;
     }
@@ -82,13 +82,14 @@ public class SerialsPage {
         if (limit.isEmpty()) {
             return shell.refuseAt("limit", shell.say("serials.limit-form"));
         }
-        return permitting.permit(gtin, random, limit.get())
+        return serialPermitService.permit(gtin, random, limit.get())
                 ? shell.go("serials", "serials.permitted")
                 : shell.refuseAt("permitted", shell.say("order.unknown-product"));
     }
 
     public String withdraw(String product) {
-        return shell.go("serials", permitting.withdraw(product) ? "serials.withdrawn" : "order.unknown-product");
+        return shell.go(
+                "serials", serialPermitService.withdraw(product) ? "serials.withdrawn" : "order.unknown-product");
     }
 
     public String getGtin() {

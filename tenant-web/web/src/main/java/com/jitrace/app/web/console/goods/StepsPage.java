@@ -1,15 +1,15 @@
 package com.jitrace.app.web.console.goods;
 
-import com.jitrace.app.extension.OfferingSteps;
 import com.jitrace.app.extension.PackField;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.extension.PackStepService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.RecordStep;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.form.PackInputs;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -27,47 +27,47 @@ public class StepsPage {
     private final PlaceForm place = new PlaceForm();
     private final RangeForm range = new RangeForm();
     private String codes = "";
-    private @Nullable List<OfferingSteps.OfferedStep> offered;
+    private @Nullable List<PackStepService.OfferedStep> offered;
 
-    private final OfferingSteps offering;
-    private final RecordingMovements movements;
-    private final MovementOutcome outcome;
+    private final PackStepService packStepService;
+    private final MovementService movementService;
+    private final MovementResultMessages movementResultMessages;
     private final PlaceField placeField;
-    private final Here here;
+    private final PageAddress pageAddress;
 
     @Inject
     StepsPage(
-            OfferingSteps offering,
-            RecordingMovements movements,
-            MovementOutcome outcome,
+            PackStepService packStepService,
+            MovementService movementService,
+            MovementResultMessages movementResultMessages,
             PlaceField placeField,
-            Here here) {
-        this.offering = offering;
-        this.movements = movements;
-        this.outcome = outcome;
+            PageAddress pageAddress) {
+        this.packStepService = packStepService;
+        this.movementService = movementService;
+        this.movementResultMessages = movementResultMessages;
         this.placeField = placeField;
-        this.here = here;
+        this.pageAddress = pageAddress;
     }
 
     @PostConstruct
     void begin() {
-        if (here.page().equals("steps")) {
+        if (pageAddress.page().equals("steps")) {
             placeField.prefill(place);
         }
     }
 
-    private Stream<OfferingSteps.OfferedStep> offered() {
+    private Stream<PackStepService.OfferedStep> offered() {
         if (offered == null) {
-            offered = offering.all();
+            offered = packStepService.all();
         }
         return offered.stream();
     }
 
-    public List<OfferingSteps.OfferedStep> acts() {
+    public List<PackStepService.OfferedStep> acts() {
         return offered().filter(step -> step.label().isEmpty()).toList();
     }
 
-    public List<OfferingSteps.OfferedStep> businessSteps() {
+    public List<PackStepService.OfferedStep> businessSteps() {
         return offered().filter(step -> step.label().isPresent()).toList();
     }
 
@@ -76,15 +76,15 @@ public class StepsPage {
     }
 
     /** The one that the address names, or else the first; null without any. */
-    public OfferingSteps.@Nullable OfferedStep chosen() {
+    public PackStepService.@Nullable OfferedStep chosen() {
         return businessSteps().stream()
-                .filter(step -> step.name().equals(here.text(ACT)))
+                .filter(step -> step.name().equals(pageAddress.text(ACT)))
                 .findFirst()
                 .or(() -> businessSteps().stream().findFirst())
                 .orElse(null);
     }
 
-    public String label(OfferingSteps.OfferedStep step, Language language) {
+    public String label(PackStepService.OfferedStep step, Language language) {
         return step.label().orElseThrow().in(language);
     }
 
@@ -93,13 +93,13 @@ public class StepsPage {
         if (!placeField.accept(place)) {
             return null;
         }
-        String step = here.text("shown-step");
+        String step = pageAddress.text("shown-step");
         Selection goods =
                 codes.isBlank() && !range.getBatch().isBlank() ? range.selection() : Selection.Codes.of(codes);
-        return outcome.tell(
-                "steps?step=" + here.encoded(step),
+        return movementResultMessages.tell(
+                "steps?step=" + pageAddress.encoded(step),
                 ACT,
-                movements.record(new RecordStep(goods, step, place.where()), PackInputs.sent(ACT)));
+                movementService.record(new RecordStep(goods, step, place.where()), PackInputs.sent(ACT)));
     }
 
     public PlaceForm getPlace() {

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.guide;
 
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.ProductListQueries;
-import com.jitrace.app.organisation.approval.ApprovingAlone;
+import com.jitrace.app.organisation.approval.SoleApprovalService;
 import com.jitrace.app.web.console.layout.Navigation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -22,7 +22,7 @@ public class FirstSteps {
     private final GoodsNameQueries goodsNameQueries;
     private final Navigation navigation;
     private final GuidePage guide;
-    private final ApprovingAlone alone;
+    private final SoleApprovalService soleApprovalService;
 
     @Inject
     FirstSteps(
@@ -30,12 +30,12 @@ public class FirstSteps {
             GoodsNameQueries goodsNameQueries,
             Navigation navigation,
             GuidePage guide,
-            ApprovingAlone alone) {
+            SoleApprovalService soleApprovalService) {
         this.productListQueries = productListQueries;
         this.goodsNameQueries = goodsNameQueries;
         this.navigation = navigation;
         this.guide = guide;
-        this.alone = alone;
+        this.soleApprovalService = soleApprovalService;
     }
 
     /** None for other organisations, and when all are done. */
@@ -56,7 +56,7 @@ public class FirstSteps {
                 ? List.of(label)
                 : List.of(
                         label,
-                        new FirstStep("colleague", !alone.isAlone(), "/console/team.xhtml"),
+                        new FirstStep("colleague", !soleApprovalService.isAlone(), "/console/team.xhtml"),
                         new FirstStep(
                                 "partner",
                                 goodsNameQueries.parties().size()

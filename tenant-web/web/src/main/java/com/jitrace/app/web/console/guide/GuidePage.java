@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.guide;
 
 import com.jitrace.app.goods.firstlabel.FirstLabel;
-import com.jitrace.app.goods.firstlabel.ReadingFirstLabel;
-import com.jitrace.app.goods.firstlabel.ShowingFirstLabel;
+import com.jitrace.app.goods.firstlabel.FirstLabelPreviewService;
+import com.jitrace.app.goods.firstlabel.FirstLabelProgressService;
 import com.jitrace.app.insight.numbers.OverviewQueries;
 import com.jitrace.app.web.console.label.SvgAddress;
 import com.jitrace.app.web.console.layout.Shell;
@@ -17,23 +17,27 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class GuidePage {
     private @Nullable FirstLabel now;
-    private @Nullable List<ShowingFirstLabel.ShownLabel> labels;
-    private final ReadingFirstLabel reading;
-    private final ShowingFirstLabel showing;
+    private @Nullable List<FirstLabelPreviewService.ShownLabel> labels;
+    private final FirstLabelProgressService firstLabelProgressService;
+    private final FirstLabelPreviewService firstLabelPreviewService;
     private final OverviewQueries overviewQueries;
     private final Shell shell;
 
     @Inject
-    GuidePage(ReadingFirstLabel reading, ShowingFirstLabel showing, OverviewQueries overviewQueries, Shell shell) {
-        this.reading = reading;
-        this.showing = showing;
+    GuidePage(
+            FirstLabelProgressService firstLabelProgressService,
+            FirstLabelPreviewService firstLabelPreviewService,
+            OverviewQueries overviewQueries,
+            Shell shell) {
+        this.firstLabelProgressService = firstLabelProgressService;
+        this.firstLabelPreviewService = firstLabelPreviewService;
         this.overviewQueries = overviewQueries;
         this.shell = shell;
     }
 
     public FirstLabel now() {
         if (now == null) {
-            now = reading.read();
+            now = firstLabelProgressService.read();
         }
         return now;
     }
@@ -53,14 +57,14 @@ public class GuidePage {
     }
 
     /** One or none. */
-    public List<ShowingFirstLabel.ShownLabel> labels() {
+    public List<FirstLabelPreviewService.ShownLabel> labels() {
         if (labels == null) {
-            labels = showing.show().stream().toList();
+            labels = firstLabelPreviewService.show().stream().toList();
         }
         return labels;
     }
 
-    public String picture(ShowingFirstLabel.ShownLabel label) {
+    public String picture(FirstLabelPreviewService.ShownLabel label) {
         return SvgAddress.of(label.svg());
     }
 

@@ -1,16 +1,16 @@
 package com.jitrace.app.web.console.industry;
 
 import com.jitrace.app.extension.BrandPacks;
-import com.jitrace.app.extension.ChoosingPacks;
 import com.jitrace.app.extension.LabelledValue;
 import com.jitrace.app.extension.PackChoice;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackField;
-import com.jitrace.app.extension.PackLabels;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.extension.PackLabelStore;
+import com.jitrace.app.extension.PackSettingsService;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.form.PackInputs;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.spi.BusinessStep;
 import com.jitrace.spi.ProductAttribute;
@@ -30,24 +30,29 @@ public class PacksPage {
     /** @param adds what the pack adds, by kind */
     public record PackRow(String id, String name, boolean enabled, boolean installed, List<LabelledValue> adds) {}
 
-    private final ChoosingPacks choosing;
-    private final PackLabels labels;
+    private final PackSettingsService packSettingsService;
+    private final PackLabelStore packLabelStore;
     private final ListMessages messages;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    PacksPage(ChoosingPacks choosing, PackLabels labels, ListMessages messages, Here here, Shell shell) {
-        this.choosing = choosing;
-        this.labels = labels;
+    PacksPage(
+            PackSettingsService packSettingsService,
+            PackLabelStore packLabelStore,
+            ListMessages messages,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.packSettingsService = packSettingsService;
+        this.packLabelStore = packLabelStore;
         this.messages = messages;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     /** Those that are on come first. */
     public List<PackRow> rows() {
-        BrandPacks own = choosing.own();
+        BrandPacks own = packSettingsService.own();
         return Stream.concat(
                         own.missing().stream()
                                 .map(choice -> new PackRow(choice.pack(), name(choice.pack()), true, false, List.of())),
@@ -55,7 +60,7 @@ public class PacksPage {
                                 .map(pack -> new PackRow(
                                         pack.id(),
                                         name(pack.id()),
-                                        choosing.choice(pack.id()).enabled(),
+                                        packSettingsService.choice(pack.id()).enabled(),
                                         true,
                                         adds(pack))))
                 .sorted(Comparator.comparing(row -> !row.enabled()))
@@ -63,7 +68,7 @@ public class PacksPage {
     }
 
     public String name(String pack) {
-        return labels.ofPack(pack).in(shell.text().language());
+        return packLabelStore.ofPack(pack).in(shell.text().language());
     }
 
     private List<LabelledValue> adds(PackDescription pack) {
@@ -90,38 +95,38 @@ public class PacksPage {
 
     /** Of the pack that the address names. */
     public PackChoice choice() {
-        return choosing.choice(here.text("id"));
+        return packSettingsService.choice(pageAddress.text("id"));
     }
 
     public List<PackField> settings() {
-        return choosing.own().installed().stream()
-                .filter(pack -> pack.id().equals(here.text("id")))
+        return packSettingsService.own().installed().stream()
+                .filter(pack -> pack.id().equals(pageAddress.text("id")))
                 .flatMap(pack -> pack.settingFields().fields().stream())
                 .toList();
     }
 
     /** A pack that lacks a required setting opens its form. */
     public @Nullable String switchOn(String pack) {
-        return choosing.choose(choosing.choice(pack).switched(true)) instanceof ListOutcome.Stored
+        return packSettingsService.choose(packSettingsService.choice(pack).switched(true)) instanceof SaveResult.Stored
                 ? shell.go("packs", "packs.switched-on")
-                : shell.go("packs?open=settings&id=" + here.encoded(pack), "packs.needs-settings");
+                : shell.go("packs?open=settings&id=" + pageAddress.encoded(pack), "packs.needs-settings");
     }
 
     public @Nullable String switchOff(String pack) {
         return messages.tell(
                 "packs",
                 "packs.switched-off",
-                choosing.choose(choosing.choice(pack).switched(false)));
+                packSettingsService.choose(packSettingsService.choice(pack).switched(false)));
     }
 
     public @Nullable String save() {
         return messages.tell(
                 "packs",
                 "packs.saved",
-                choosing.choose(new PackChoice(
-                        here.text("id"),
+                packSettingsService.choose(new PackChoice(
+                        pageAddress.text("id"),
                         true,
                         PackInputs.sent("setting"),
-                        !here.text("stop").isEmpty())));
+                        !pageAddress.text("stop").isEmpty())));
     }
 }

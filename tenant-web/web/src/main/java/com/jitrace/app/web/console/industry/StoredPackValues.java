@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.industry;
 
 import com.jitrace.app.goods.catalogue.ProductFields;
-import com.jitrace.app.goods.context.ElectronicLabels;
+import com.jitrace.app.goods.context.ElectronicLabelFinder;
 import com.jitrace.app.goods.context.LabelAddress;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.web.console.layout.Shell;
@@ -16,22 +16,23 @@ import java.util.stream.Collectors;
 @Named
 @RequestScoped
 public class StoredPackValues {
-    private final ElectronicLabels labels;
+    private final ElectronicLabelFinder electronicLabelFinder;
     private final ProductFields fields;
     private final CurrentUser user;
     private final Shell shell;
 
     @Inject
-    StoredPackValues(ElectronicLabels labels, ProductFields fields, CurrentUser user, Shell shell) {
-        this.labels = labels;
+    StoredPackValues(ElectronicLabelFinder electronicLabelFinder, ProductFields fields, CurrentUser user, Shell shell) {
+        this.electronicLabelFinder = electronicLabelFinder;
         this.fields = fields;
         this.user = user;
         this.shell = shell;
     }
 
     /** The product's electronic labels, newest first. */
-    public List<ElectronicLabels.Edition> electronicLabels(String gtin) {
-        return labels.find(
+    public List<ElectronicLabelFinder.Edition> electronicLabels(String gtin) {
+        return electronicLabelFinder
+                .find(
                         user.required().organisation(),
                         new LabelAddress(gtin, LabelAddress.Selector.PRODUCT, ""),
                         List.of())

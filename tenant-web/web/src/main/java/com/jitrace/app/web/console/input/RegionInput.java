@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.input;
 
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.text.Language;
 import java.util.List;
@@ -25,8 +25,8 @@ public class RegionInput extends SuggestingInput {
         Language language = InputTexts.current().language();
         return Stream.concat(
                         Regions.proposals(typed.strip(), language).stream().map(Regions.Choice::code),
-                        Divisions.proposals(typed).stream())
-                .map(area -> Areas.asTyped(area, language))
+                        AdministrativeDivisions.proposals(typed).stream())
+                .map(area -> AreaHierarchy.asTyped(area, language))
                 .toList();
     }
 }

@@ -16,7 +16,7 @@ import org.primefaces.component.fileupload.FileUpload;
 
 /**
  * The tag {@code j:upload}. The file is sent with a progress bar as soon as it is chosen; the form then carries only a token, and the bean gets a
- * {@link SentFile}.
+ * {@link UploadedFormFile}.
  */
 public class UploadInput extends FileUpload {
     private static final int MEGABYTES_MAX = 10;
@@ -64,7 +64,7 @@ public class UploadInput extends FileUpload {
                             .addCallbackParam(
                                     "token",
                                     sentFiles()
-                                            .keep(new SentFile(
+                                            .keep(new UploadedFormFile(
                                                     upload, Objects.toString(part.getSubmittedFileName(), ""))));
                 }
             }
@@ -93,7 +93,7 @@ public class UploadInput extends FileUpload {
         return context.getExternalContext().getRequestParameterMap().getOrDefault(getClientId(context) + "_token", "");
     }
 
-    private static SentFiles sentFiles() {
-        return CDI.current().select(SentFiles.class).get();
+    private static UploadedFormFileStore sentFiles() {
+        return CDI.current().select(UploadedFormFileStore.class).get();
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.insight;
 
-import com.jitrace.app.insight.stock.ListingRights;
-import com.jitrace.app.supply.receiving.ReadingGateAnswers;
+import com.jitrace.app.insight.stock.GrantedRightsService;
+import com.jitrace.app.supply.receiving.GateFeedbackService;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -12,29 +12,29 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class CustomersPage {
-    private final ListingRights listing;
-    private final ReadingGateAnswers gates;
-    private @Nullable List<ListingRights.Right> rights;
-    private @Nullable List<ReadingGateAnswers.GateAnswer> answers;
+    private final GrantedRightsService grantedRightsService;
+    private final GateFeedbackService gateFeedbackService;
+    private @Nullable List<GrantedRightsService.Right> rights;
+    private @Nullable List<GateFeedbackService.GateAnswer> answers;
 
     @Inject
-    CustomersPage(ListingRights listing, ReadingGateAnswers gates) {
-        this.listing = listing;
-        this.gates = gates;
+    CustomersPage(GrantedRightsService grantedRightsService, GateFeedbackService gateFeedbackService) {
+        this.grantedRightsService = grantedRightsService;
+        this.gateFeedbackService = gateFeedbackService;
     }
 
-    public List<ListingRights.Right> rights(String party) {
+    public List<GrantedRightsService.Right> rights(String party) {
         if (rights == null) {
-            rights = listing.all();
+            rights = grantedRightsService.all();
         }
         return rights.stream()
                 .filter(right -> right.authorisation().toParty().equals(party))
                 .toList();
     }
 
-    public List<ReadingGateAnswers.GateAnswer> answers() {
+    public List<GateFeedbackService.GateAnswer> answers() {
         if (answers == null) {
-            answers = gates.newest();
+            answers = gateFeedbackService.newest();
         }
         return answers;
     }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.insight;
 
-import com.jitrace.app.insight.stock.CountingRecalled;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.GoodsRow;
-import com.jitrace.app.insight.stock.KnownLots;
+import com.jitrace.app.insight.stock.LotLabelLookup;
+import com.jitrace.app.insight.stock.RecalledCountService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
@@ -22,23 +22,23 @@ import java.util.Set;
 @RequestScoped
 public class GoodsLines {
     private final GoodsListQueries goodsListQueries;
-    private final CountingRecalled recalls;
+    private final RecalledCountService recalledCountService;
     private final GoodsNameQueries goodsNameQueries;
-    private final Phrases phrases;
-    private final KnownLots knownLots;
+    private final DisplayTexts displayTexts;
+    private final LotLabelLookup lotLabelLookup;
 
     @Inject
     GoodsLines(
             GoodsListQueries goodsListQueries,
-            CountingRecalled recalls,
+            RecalledCountService recalledCountService,
             GoodsNameQueries goodsNameQueries,
-            Phrases phrases,
-            KnownLots knownLots) {
-        this.knownLots = knownLots;
+            DisplayTexts displayTexts,
+            LotLabelLookup lotLabelLookup) {
+        this.lotLabelLookup = lotLabelLookup;
         this.goodsListQueries = goodsListQueries;
-        this.recalls = recalls;
+        this.recalledCountService = recalledCountService;
         this.goodsNameQueries = goodsNameQueries;
-        this.phrases = phrases;
+        this.displayTexts = displayTexts;
     }
 
     /**
@@ -83,9 +83,9 @@ public class GoodsLines {
         List<GoodsGroup> groups = rows.stream().map(GoodsRow::group).toList();
         Map<String, GoodsNameQueries.BatchProduct> products =
                 goodsNameQueries.products(groups.stream().map(GoodsGroup::ref).toList());
-        Map<GoodsGroup, Long> recalled = recalls.among(groups, products);
+        Map<GoodsGroup, Long> recalled = recalledCountService.among(groups, products);
         Map<GoodsGroup, List<String>> units = goodsListQueries.arrivingIn(groups);
-        Map<GoodsGroup, Set<String>> lots = knownLots.among(groups, products);
+        Map<GoodsGroup, Set<String>> lots = lotLabelLookup.among(groups, products);
         return rows.stream()
                 .map(row -> new GoodsLine(
                         row,
@@ -99,8 +99,8 @@ public class GoodsLines {
                         acts(row),
                         recalled.getOrDefault(row.group(), 0L),
                         Optional.ofNullable(units.get(row.group()))
-                                .map(labels -> phrases.some(
-                                        labels.stream().map(phrases::unit).toList()))
+                                .map(labels -> displayTexts.some(
+                                        labels.stream().map(displayTexts::unit).toList()))
                                 .orElse(""),
                         List.copyOf(lots.getOrDefault(row.group(), Set.of()))))
                 .toList();

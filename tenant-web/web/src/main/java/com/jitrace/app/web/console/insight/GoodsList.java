@@ -6,7 +6,7 @@ import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public class GoodsList {
     private final GoodsListQueries goodsListQueries;
     private final GoodsNameQueries goodsNameQueries;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private final GoodsLines lines;
     private final Map<String, List<GoodsLines.GoodsLine>> pages = new HashMap<>();
@@ -42,25 +42,30 @@ public class GoodsList {
     GoodsList(
             GoodsListQueries goodsListQueries,
             GoodsNameQueries goodsNameQueries,
-            Here here,
+            PageAddress pageAddress,
             Shell shell,
             GoodsLines lines) {
         this.goodsListQueries = goodsListQueries;
         this.goodsNameQueries = goodsNameQueries;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
         this.lines = lines;
     }
 
     private GoodsFilter filter() {
         return filter(
-                here.page().equals("incoming")
+                pageAddress.page().equals("incoming")
                         ? GoodsFilter.Stage.INCOMING
-                        : here.choice("state", GoodsFilter.Stage.CURRENT));
+                        : pageAddress.choice("state", GoodsFilter.Stage.CURRENT));
     }
 
     private GoodsFilter filter(GoodsFilter.Stage stage) {
-        return new GoodsFilter(here.text("q"), here.text("product"), here.text("with"), here.text("place"), stage);
+        return new GoodsFilter(
+                pageAddress.text("q"),
+                pageAddress.text("product"),
+                pageAddress.text("with"),
+                pageAddress.text("place"),
+                stage);
     }
 
     public RowSource<GoodsLines.GoodsLine> rows() {
@@ -88,16 +93,16 @@ public class GoodsList {
 
     /** The goods of the ticked rows, or of all rows but those without a tick; empty when they have changed since the page was made. */
     public Optional<Selection> chosen() {
-        if (!here.texts("unit").isEmpty()) {
-            return Optional.of(new Selection.Codes(here.texts("unit")));
+        if (!pageAddress.texts("unit").isEmpty()) {
+            return Optional.of(new Selection.Codes(pageAddress.texts("unit")));
         }
-        Set<String> ticked = Set.copyOf(here.texts("row"));
-        return here.text("all").isEmpty()
+        Set<String> ticked = Set.copyOf(pageAddress.texts("row"));
+        return pageAddress.text("all").isEmpty()
                 ? goodsListQueries.chosen(ticked)
                 : goodsListQueries.allBut(
                         filter(),
-                        here.number("all", 0),
-                        here.texts("shown").stream()
+                        pageAddress.number("all", 0),
+                        pageAddress.texts("shown").stream()
                                 .filter(key -> !ticked.contains(key))
                                 .collect(Collectors.toSet()));
     }
@@ -126,11 +131,12 @@ public class GoodsList {
     /** The countries with goods, and the region in the address. */
     public List<FilterOption> places() {
         if (countries == null) {
-            countries = sorted(Stream.concat(goodsListQueries.countries().stream(), Stream.of(here.text("place")))
-                    .filter(code -> !code.isEmpty())
-                    .distinct()
-                    .map(code -> new FilterOption(
-                            code, Regions.name(code, shell.text().language()))));
+            countries =
+                    sorted(Stream.concat(goodsListQueries.countries().stream(), Stream.of(pageAddress.text("place")))
+                            .filter(code -> !code.isEmpty())
+                            .distinct()
+                            .map(code -> new FilterOption(
+                                    code, Regions.name(code, shell.text().language()))));
         }
         return countries;
     }

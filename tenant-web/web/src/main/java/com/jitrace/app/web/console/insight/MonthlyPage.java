@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.insight.monthly.MonthlyReport;
-import com.jitrace.app.insight.monthly.ReadingMonthlyReports;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.insight.monthly.MonthlyReportService;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -16,25 +16,25 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class MonthlyPage {
     private @Nullable MonthlyReport report;
-    private final ReadingMonthlyReports reading;
+    private final MonthlyReportService monthlyReportService;
     private final Shell shell;
-    private final Here here;
+    private final PageAddress pageAddress;
 
     @Inject
-    MonthlyPage(ReadingMonthlyReports reading, Shell shell, Here here) {
-        this.here = here;
-        this.reading = reading;
+    MonthlyPage(MonthlyReportService monthlyReportService, Shell shell, PageAddress pageAddress) {
+        this.pageAddress = pageAddress;
+        this.monthlyReportService = monthlyReportService;
         this.shell = shell;
     }
 
     public MonthlyReport report() {
         if (report == null) {
-            report = reading.read(here.text("of"), shell.text());
+            report = monthlyReportService.read(pageAddress.text("of"), shell.text());
         }
         return report;
     }
 
     public List<YearMonth> months() {
-        return reading.choices();
+        return monthlyReportService.choices();
     }
 }

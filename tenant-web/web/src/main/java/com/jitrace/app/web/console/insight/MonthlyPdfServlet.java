@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.insight.monthly.MonthlyPdf;
 import com.jitrace.app.insight.monthly.MonthlyReport;
-import com.jitrace.app.insight.monthly.ReadingMonthlyReports;
+import com.jitrace.app.insight.monthly.MonthlyReportService;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import jakarta.inject.Inject;
@@ -20,19 +20,20 @@ import java.util.Optional;
 public class MonthlyPdfServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient ReadingMonthlyReports reading;
+    private final transient MonthlyReportService monthlyReportService;
     private final transient Clock clock;
 
     @Inject
-    public MonthlyPdfServlet(ReadingMonthlyReports reading, Clock clock) {
-        this.reading = reading;
+    public MonthlyPdfServlet(MonthlyReportService monthlyReportService, Clock clock) {
+        this.monthlyReportService = monthlyReportService;
         this.clock = clock;
     }
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Texts text = Texts.in(Language.choose(Optional.ofNullable(request.getParameter("lang")), Optional.empty()));
-        MonthlyReport report = reading.read(Objects.requireNonNullElse(request.getParameter("of"), ""), text);
+        MonthlyReport report =
+                monthlyReportService.read(Objects.requireNonNullElse(request.getParameter("of"), ""), text);
         byte[] file = new MonthlyPdf(report, text).draw(clock);
         response.setContentType("application/pdf");
         response.setHeader("Content-Disposition", "attachment; filename=\"" + report.fileName() + "\"");

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.insight;
 
-import com.jitrace.app.insight.numbers.Figures;
 import com.jitrace.app.insight.numbers.OverviewQueries;
+import com.jitrace.app.insight.numbers.StockFigures;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -35,7 +35,7 @@ public class NumbersPage {
      * @param key narrows the numbers or the list of goods down to this row; "" if nothing does
      * @param most items of the table's largest row
      */
-    public record FigureLine(String key, String name, Figures figures, long most) {
+    public record FigureLine(String key, String name, StockFigures figures, long most) {
         /** The width of a part of the bar. */
         public long percent(long items) {
             return Math.max(0, items) * 100 / Math.max(1, most);
@@ -43,23 +43,23 @@ public class NumbersPage {
     }
 
     private final OverviewQueries overviewQueries;
-    private final Phrases phrases;
-    private final Here here;
+    private final DisplayTexts displayTexts;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private final Map<String, List<FigureLine>> tables = new HashMap<>();
     private @Nullable PlaceMap map;
 
     @Inject
-    NumbersPage(OverviewQueries overviewQueries, Phrases phrases, Here here, Shell shell) {
+    NumbersPage(OverviewQueries overviewQueries, DisplayTexts displayTexts, PageAddress pageAddress, Shell shell) {
         this.overviewQueries = overviewQueries;
-        this.phrases = phrases;
-        this.here = here;
+        this.displayTexts = displayTexts;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     public int days() {
         return OTHER_DAYS.stream()
-                .filter(days -> days == here.number("days", 0))
+                .filter(days -> days == pageAddress.number("days", 0))
                 .findFirst()
                 .orElse(USUAL_DAYS);
     }
@@ -72,11 +72,13 @@ public class NumbersPage {
 
     /** What the page Numbers has its rows by. */
     public String tab() {
-        return List.of("product", "partner", "time").contains(here.text("tab")) ? here.text("tab") : "region";
+        return List.of("product", "partner", "time").contains(pageAddress.text("tab"))
+                ? pageAddress.text("tab")
+                : "region";
     }
 
-    public Figures total() {
-        return table("region").stream().map(FigureLine::figures).reduce(Figures.NONE, Figures::plus);
+    public StockFigures total() {
+        return table("region").stream().map(FigureLine::figures).reduce(StockFigures.NONE, StockFigures::plus);
     }
 
     public List<FigureLine> rows() {
@@ -87,9 +89,9 @@ public class NumbersPage {
     public String chart() {
         boolean days = tab().equals("time");
         List<FigureLine> shown = days ? rows().reversed() : top(tab(), BARS_MAX);
-        JsonArrayBuilder series = JsonFactory.array().add(series("sold", shown, Figures::sold));
+        JsonArrayBuilder series = JsonFactory.array().add(series("sold", shown, StockFigures::sold));
         if (!days) {
-            series.add(series("stock", shown, Figures::stock)).add(series("way", shown, Figures::onTheWay));
+            series.add(series("stock", shown, StockFigures::stock)).add(series("way", shown, StockFigures::onTheWay));
         }
         return JsonFactory.object()
                 .add(
@@ -100,7 +102,7 @@ public class NumbersPage {
                 .toString();
     }
 
-    private JsonObjectBuilder series(String stage, List<FigureLine> lines, Function<Figures, Long> items) {
+    private JsonObjectBuilder series(String stage, List<FigureLine> lines, Function<StockFigures, Long> items) {
         return JsonFactory.object()
                 .add("id", stage)
                 .add("label", shell.say("stage." + stage))
@@ -147,14 +149,16 @@ public class NumbersPage {
 
     private List<FigureLine> read(String by) {
         OverviewQueries.Cut cut = new OverviewQueries.Cut(
-                days(), here.text(here.page().equals("product") ? "id" : "product"), here.text("place"));
+                days(),
+                pageAddress.text(pageAddress.page().equals("product") ? "id" : "product"),
+                pageAddress.text("place"));
         return switch (by) {
             case "product" ->
                 largestFirst(lines(
                         overviewQueries.byProduct(cut),
                         GoodsNameQueries.BatchProduct::id,
                         GoodsNameQueries.BatchProduct::name));
-            case "partner" -> largestFirst(lines(overviewQueries.byHolder(cut), party -> party, phrases::party));
+            case "partner" -> largestFirst(lines(overviewQueries.byHolder(cut), party -> party, displayTexts::party));
             case "time" ->
                 lines(new TreeMap<>(overviewQueries.byDay(cut)).descendingMap(), day -> "", LocalDate::toString)
                         .toList();
@@ -162,12 +166,12 @@ public class NumbersPage {
                 largestFirst(lines(
                         overviewQueries.byRegion(cut),
                         code -> code,
-                        code -> code.isEmpty() ? shell.say("goods.no-place") : phrases.region(code)));
+                        code -> code.isEmpty() ? shell.say("goods.no-place") : displayTexts.region(code)));
         };
     }
 
     private static <K> Stream<FigureLine> lines(
-            Map<K, Figures> all, Function<K, String> key, Function<K, String> name) {
+            Map<K, StockFigures> all, Function<K, String> key, Function<K, String> name) {
         return all.entrySet().stream()
                 .map(one -> new FigureLine(key.apply(one.getKey()), name.apply(one.getKey()), one.getValue(), 0));
     }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.SearchWords;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -19,12 +19,12 @@ public class PartnerFilter {
     private static final int OPTIONS_MAX = 50;
 
     private final GoodsNameQueries goodsNameQueries;
-    private final Here here;
+    private final PageAddress pageAddress;
 
     @Inject
-    PartnerFilter(GoodsNameQueries goodsNameQueries, Here here) {
+    PartnerFilter(GoodsNameQueries goodsNameQueries, PageAddress pageAddress) {
         this.goodsNameQueries = goodsNameQueries;
-        this.here = here;
+        this.pageAddress = pageAddress;
     }
 
     public boolean needsSearch(List<FilterOption> options) {
@@ -33,7 +33,7 @@ public class PartnerFilter {
 
     /** The chosen one, and the first that the parameter {@code who} finds. Partners get their numbers. */
     public List<FilterOption> shown(String parameter, List<FilterOption> options) {
-        String chosen = here.text(parameter);
+        String chosen = pageAddress.text(parameter);
         Stream<FilterOption> first = Stream.concat(
                 options.stream().filter(one -> one.value().equals(chosen)),
                 found(options).limit(OPTIONS_MAX));
@@ -43,7 +43,7 @@ public class PartnerFilter {
     }
 
     private Stream<FilterOption> found(List<FilterOption> options) {
-        String text = here.text("who");
+        String text = pageAddress.text("who");
         if (text.isEmpty()) {
             return options.stream();
         }

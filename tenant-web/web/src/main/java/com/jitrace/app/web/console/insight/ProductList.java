@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.goods.catalogue.ProductDrafts;
+import com.jitrace.app.goods.catalogue.ProductDraftService;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.insight.stock.ProductListQueries;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -20,18 +20,19 @@ public class ProductList {
     private static final int CHOICES_AT_ONCE_MAX = 200;
 
     private final ProductListQueries productListQueries;
-    private final ProductDrafts kept;
+    private final ProductDraftService productDraftService;
     private @Nullable List<ProductListQueries.ProductName> names;
     private @Nullable List<ProductListQueries.OrderName> orders;
-    private @Nullable List<ProductDrafts.DraftName> drafts;
+    private @Nullable List<ProductDraftService.DraftName> drafts;
     private @Nullable Boolean many;
-    private final Here here;
+    private final PageAddress pageAddress;
 
     @Inject
-    ProductList(ProductListQueries productListQueries, ProductDrafts kept, Here here) {
-        this.here = here;
+    ProductList(
+            ProductListQueries productListQueries, ProductDraftService productDraftService, PageAddress pageAddress) {
+        this.pageAddress = pageAddress;
         this.productListQueries = productListQueries;
-        this.kept = kept;
+        this.productDraftService = productDraftService;
     }
 
     public RowSource<ProductListQueries.ProductRow> rows() {
@@ -43,9 +44,9 @@ public class ProductList {
         return product.sheet().pictures().stream().findFirst().orElse("");
     }
 
-    public List<ProductDrafts.DraftName> drafts() {
+    public List<ProductDraftService.DraftName> drafts() {
         if (drafts == null) {
-            drafts = kept.all();
+            drafts = productDraftService.all();
         }
         return drafts;
     }
@@ -59,12 +60,12 @@ public class ProductList {
 
     /** Those that were ticked in the list; else all, if one order takes so many, or those of the form that was sent. */
     public List<ProductListQueries.ProductName> orderable() {
-        List<String> ticked = here.texts("ticked");
+        List<String> ticked = pageAddress.texts("ticked");
         return ticked.isEmpty() && names().size() <= CodeOrderImporter.ROWS_MAX
                 ? names()
                 : names().stream()
                         .filter(one -> ticked.contains(one.gtin())
-                                || !here.texts("quantity-" + one.gtin()).isEmpty())
+                                || !pageAddress.texts("quantity-" + one.gtin()).isEmpty())
                         .toList();
     }
 

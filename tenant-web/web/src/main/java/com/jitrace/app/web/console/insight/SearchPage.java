@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.insight;
 
-import com.jitrace.app.insight.search.Hit;
+import com.jitrace.app.insight.search.SearchMatch;
 import com.jitrace.app.insight.search.SearchQueries;
-import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Navigation;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
@@ -19,23 +19,23 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class SearchPage {
     /** A hit with the address of its page. */
-    public record HitLink(Hit hit, String address) {}
+    public record HitLink(SearchMatch hit, String address) {}
 
     private final SearchQueries searchQueries;
     private final Navigation navigation;
-    private final Here here;
+    private final PageAddress pageAddress;
     private @Nullable List<HitLink> hits;
 
     @Inject
-    SearchPage(SearchQueries searchQueries, Navigation navigation, Here here) {
+    SearchPage(SearchQueries searchQueries, Navigation navigation, PageAddress pageAddress) {
         this.searchQueries = searchQueries;
         this.navigation = navigation;
-        this.here = here;
+        this.pageAddress = pageAddress;
     }
 
     public List<HitLink> hits() {
         if (hits == null) {
-            hits = searchQueries.find(here.text("q")).stream()
+            hits = searchQueries.find(pageAddress.text("q")).stream()
                     .flatMap(hit -> address(hit).map(address -> new HitLink(hit, address)).stream())
                     .toList();
         }
@@ -44,15 +44,15 @@ public class SearchPage {
 
     public void goStraight() throws IOException {
         List<HitLink> exact = hits().stream().filter(link -> link.hit().exact()).toList();
-        if (exact.size() == 1 && !here.isRenewal()) {
+        if (exact.size() == 1 && !pageAddress.isRenewal()) {
             FacesContext.getCurrentInstance()
                     .getExternalContext()
                     .redirect(exact.getFirst().address());
         }
     }
 
-    private Optional<String> address(Hit hit) {
-        String id = here.encoded(hit.id());
+    private Optional<String> address(SearchMatch hit) {
+        String id = pageAddress.encoded(hit.id());
         return switch (hit.kind()) {
             case ITEM, NEAR ->
                 first("item?code=" + id, "trace?way=back&of=" + id).or(() -> Optional.of("/verify?code=" + id));
@@ -61,7 +61,7 @@ public class SearchPage {
             case DESPATCH -> first("despatches?id=" + id);
             case LOT -> first("trace?way=forward&of=" + id);
             case PRODUCT -> first("product?id=" + id, "goods?product=" + id);
-            case PARTNER -> first("partners?q=" + here.encoded(hit.title()), "goods?with=" + id);
+            case PARTNER -> first("partners?q=" + pageAddress.encoded(hit.title()), "goods?with=" + id);
             case REPORT -> first("reports?id=" + id);
         };
     }

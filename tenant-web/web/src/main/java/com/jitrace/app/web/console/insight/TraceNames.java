@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.supply.trace.NamingParties;
-import com.jitrace.app.supply.trace.NamingProducts;
+import com.jitrace.app.supply.trace.PartyNameLookup;
+import com.jitrace.app.supply.trace.ProductNameService;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -15,35 +15,40 @@ import java.util.Map;
 /** Finds the names of parties, products and regions as this organisation knows them, each once in a request. */
 @RequestScoped
 public class TraceNames {
-    private final Catalogue catalogue;
+    private final ProductCatalogue productCatalogue;
     private final CurrentUser user;
     private final Shell shell;
-    private final NamingProducts naming;
-    private final NamingParties partyNames;
+    private final ProductNameService productNameService;
+    private final PartyNameLookup partyNameLookup;
     private final Map<String, String> parties = new HashMap<>();
     private final Map<String, String> products = new HashMap<>();
 
     private final Map<String, String> batches = new HashMap<>();
 
     @Inject
-    TraceNames(Catalogue catalogue, CurrentUser user, Shell shell, NamingProducts naming, NamingParties partyNames) {
-        this.catalogue = catalogue;
+    TraceNames(
+            ProductCatalogue productCatalogue,
+            CurrentUser user,
+            Shell shell,
+            ProductNameService productNameService,
+            PartyNameLookup partyNameLookup) {
+        this.productCatalogue = productCatalogue;
         this.user = user;
         this.shell = shell;
-        this.naming = naming;
-        this.partyNames = partyNames;
+        this.productNameService = productNameService;
+        this.partyNameLookup = partyNameLookup;
     }
 
     /** The own name, a brand's public name, a partner's name, or the beginning of the party's id. */
     public String party(String id) {
-        return id.isEmpty() ? "" : parties.computeIfAbsent(id, partyNames::of);
+        return id.isEmpty() ? "" : parties.computeIfAbsent(id, partyNameLookup::of);
     }
 
     /** A product's name; other ids are returned unchanged. */
     public String product(String id) {
         return products.computeIfAbsent(
                 id,
-                asked -> catalogue
+                asked -> productCatalogue
                         .find(user.required().organisation(), asked)
                         .map(Product::name)
                         .orElse(asked));
@@ -51,7 +56,8 @@ public class TraceNames {
 
     /** The name of a batch's product, of any brand; "" for batches that this organisation may not see. */
     public String productOf(String ref) {
-        return batches.computeIfAbsent(ref, asked -> naming.find(asked).orElse(""));
+        return batches.computeIfAbsent(
+                ref, asked -> productNameService.find(asked).orElse(""));
     }
 
     /** A region's name without the country, for lists. */

@@ -20,13 +20,13 @@ public class UnitsList {
 
     private final UnitListQueries unitListQueries;
     private final GoodsNameQueries goodsNameQueries;
-    private final Phrases phrases;
+    private final DisplayTexts displayTexts;
 
     @Inject
-    UnitsList(UnitListQueries unitListQueries, GoodsNameQueries goodsNameQueries, Phrases phrases) {
+    UnitsList(UnitListQueries unitListQueries, GoodsNameQueries goodsNameQueries, DisplayTexts displayTexts) {
         this.unitListQueries = unitListQueries;
         this.goodsNameQueries = goodsNameQueries;
-        this.phrases = phrases;
+        this.displayTexts = displayTexts;
     }
 
     public RowSource<UnitLine> rows() {
@@ -39,8 +39,8 @@ public class UnitsList {
         return units.stream()
                 .map(unit -> new UnitLine(
                         unit,
-                        phrases.unit(unit.sscc().isEmpty() ? unit.id() : unit.sscc()),
-                        phrases.some(unit.items().keySet().stream()
+                        displayTexts.unit(unit.sscc().isEmpty() ? unit.id() : unit.sscc()),
+                        displayTexts.some(unit.items().keySet().stream()
                                 .flatMap(ref -> Stream.ofNullable(products.get(ref)))
                                 .map(GoodsNameQueries.BatchProduct::name)
                                 .distinct()

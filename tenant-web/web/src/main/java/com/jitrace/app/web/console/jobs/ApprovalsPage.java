@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.jobs;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
-import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.web.console.layout.ApprovalWords;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class ApprovalsPage {
-    private final TwoPersons twoPersons;
+    private final ApprovalService approvalService;
     private final CurrentUser user;
     private final Shell shell;
     private @Nullable List<Row> rows;
     private final ApprovalWords words;
 
     @Inject
-    ApprovalsPage(TwoPersons twoPersons, CurrentUser user, Shell shell, ApprovalWords words) {
+    ApprovalsPage(ApprovalService approvalService, CurrentUser user, Shell shell, ApprovalWords words) {
         this.words = words;
-        this.twoPersons = twoPersons;
+        this.approvalService = approvalService;
         this.user = user;
         this.shell = shell;
     }
@@ -50,7 +50,7 @@ public class ApprovalsPage {
 
     private List<Row> all() {
         if (rows == null) {
-            rows = twoPersons.all().stream().map(this::row).toList();
+            rows = approvalService.all().stream().map(this::row).toList();
         }
         return rows;
     }
@@ -74,16 +74,16 @@ public class ApprovalsPage {
     }
 
     private @Nullable String decide(String id, boolean approve) {
-        TwoPersons.Decision decision = twoPersons.decide(id, approve);
-        if (decision instanceof TwoPersons.Decided) {
+        ApprovalService.Decision decision = approvalService.decide(id, approve);
+        if (decision instanceof ApprovalService.Decided) {
             return shell.go("tasks", approve ? "approvals.is-approved" : "approvals.is-declined");
-        } else if (decision instanceof TwoPersons.Hindered hindered) {
+        } else if (decision instanceof ApprovalService.Hindered hindered) {
             return shell.refuse(shell.say(hindered.code(), hindered.arguments().toArray()));
-        } else if (decision instanceof TwoPersons.AlreadyDecided already) {
+        } else if (decision instanceof ApprovalService.AlreadyDecided already) {
             return shell.refuse(shell.say("approvals.already", already.request().decidedByName()));
         }
         return shell.refuse(
-                shell.say(decision instanceof TwoPersons.OwnRequest ? "approvals.own" : "approvals.unknown"));
+                shell.say(decision instanceof ApprovalService.OwnRequest ? "approvals.own" : "approvals.unknown"));
     }
 
     private Row row(ApprovalRequest request) {
@@ -99,6 +99,6 @@ public class ApprovalsPage {
                         ? ""
                         : shell.say("approvals.decided-by", request.decidedByName(), shell.minute(request.decidedAt())),
                 request.isAskedBy(user.required()),
-                twoPersons.isFor(request, user.required()));
+                approvalService.isFor(request, user.required()));
     }
 }

@@ -2,9 +2,9 @@ package com.jitrace.app.web.console.jobs;
 
 import com.jitrace.app.goods.code.HiddenCodeSearchJob;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.importing.ImportJobs;
+import com.jitrace.app.organisation.importing.ImportJob;
 import com.jitrace.app.organisation.job.Job;
-import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class JobsPage {
-    private final Jobs jobs;
+    private final JobService jobService;
     private final CurrentUser user;
     private final Shell shell;
     private @Nullable List<Row> rows;
 
     @Inject
-    JobsPage(Jobs jobs, CurrentUser user, Shell shell) {
-        this.jobs = jobs;
+    JobsPage(JobService jobService, CurrentUser user, Shell shell) {
+        this.jobService = jobService;
         this.user = user;
         this.shell = shell;
     }
@@ -68,21 +68,21 @@ public class JobsPage {
 
     public List<Row> all() {
         if (rows == null) {
-            rows = jobs.newest().stream().map(this::row).toList();
+            rows = jobService.newest().stream().map(this::row).toList();
         }
         return rows;
     }
 
     public @Nullable String cancel(String id) {
-        Jobs.Cancelling outcome = jobs.cancel(id);
-        if (outcome instanceof Jobs.Cancelled) {
+        JobService.Cancelling outcome = jobService.cancel(id);
+        if (outcome instanceof JobService.Cancelled) {
             return shell.go("jobs", "jobs.is-cancelled");
-        } else if (outcome instanceof Jobs.Stopping) {
+        } else if (outcome instanceof JobService.Stopping) {
             return shell.go("jobs", "jobs.is-stopping");
-        } else if (outcome instanceof Jobs.Over) {
+        } else if (outcome instanceof JobService.Over) {
             return shell.refuse(shell.say("jobs.too-late"));
         }
-        return shell.refuse(shell.say(outcome instanceof Jobs.NotYours ? "jobs.not-yours" : "jobs.unknown"));
+        return shell.refuse(shell.say(outcome instanceof JobService.NotYours ? "jobs.not-yours" : "jobs.unknown"));
     }
 
     private Row row(Job job) {
@@ -106,10 +106,10 @@ public class JobsPage {
                 note(job),
                 job.createdBy().equals(user.required().accountId())
                                 || job.kind().equals("movements")
-                        ? job.parameters().optionalText(ImportJobs.FILE).orElse("")
+                        ? job.parameters().optionalText(ImportJob.FILE).orElse("")
                         : "",
                 job.kind().equals(HiddenCodeSearchJob.KIND) ? job.outcome() : "",
-                !job.isOver() && !stopping && Jobs.isCancellableBy(job, user.required()));
+                !job.isOver() && !stopping && JobService.isCancellableBy(job, user.required()));
     }
 
     private String note(Job job) {

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.label;
 
-import com.jitrace.app.goods.label.DesigningLabels;
 import com.jitrace.app.goods.label.LabelDesign;
+import com.jitrace.app.goods.label.LabelDesignService;
+import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.goods.label.LabelStock;
-import com.jitrace.app.goods.label.ProofingLabels;
 import com.jitrace.app.goods.label.Symbology;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.form.ListMessages;
@@ -33,25 +33,29 @@ public class DesignsPage {
     private String chinese = "";
     private String language = "";
     private final Map<String, Boolean> parts = new HashMap<>();
-    private List<DesigningLabels.Saved> all = List.of();
+    private List<LabelDesignService.Saved> all = List.of();
     private final Map<LabelDesign, LabelPreview> previews = new HashMap<>();
-    private final DesigningLabels designs;
-    private final ProofingLabels proofing;
+    private final LabelDesignService labelDesignService;
+    private final LabelProofService labelProofService;
     private final ListMessages messages;
     private final Shell shell;
 
     @Inject
-    DesignsPage(DesigningLabels designs, ProofingLabels proofing, ListMessages messages, Shell shell) {
-        this.designs = designs;
-        this.proofing = proofing;
+    DesignsPage(
+            LabelDesignService labelDesignService,
+            LabelProofService labelProofService,
+            ListMessages messages,
+            Shell shell) {
+        this.labelDesignService = labelDesignService;
+        this.labelProofService = labelProofService;
         this.messages = messages;
         this.shell = shell;
     }
 
     @PostConstruct
     void load() {
-        all = designs.all();
-        LabelDesign design = designs.find(shell.parameter("id")).orElse(LabelDesign.STANDARD);
+        all = labelDesignService.all();
+        LabelDesign design = labelDesignService.find(shell.parameter("id")).orElse(LabelDesign.STANDARD);
         name = design.name();
         stock = design.stock().name();
         width = String.valueOf(design.width());
@@ -64,7 +68,7 @@ public class DesignsPage {
         Stream.of(LabelDesign.LabelPart.values()).forEach(part -> parts.put(part.name(), design.has(part)));
     }
 
-    public List<DesigningLabels.Saved> all() {
+    public List<LabelDesignService.Saved> all() {
         return all;
     }
 
@@ -83,18 +87,20 @@ public class DesignsPage {
     /** Of the form as it is filled in now. */
     public LabelPreview preview() {
         return previews.computeIfAbsent(
-                typed(), design -> LabelPreview.of(design, proofing.ofSample(design), shell.text()));
+                typed(), design -> LabelPreview.of(design, labelProofService.ofSample(design), shell.text()));
     }
 
     public @Nullable String save() {
-        return switch (designs.save(shell.parameter("id"), typed())) {
-            case DesigningLabels.Saved saved -> shell.go("designs?id=" + saved.id(), "labels.saved");
-            case DesigningLabels.NotSaved not -> messages.refuse(not.faults());
+        return switch (labelDesignService.save(shell.parameter("id"), typed())) {
+            case LabelDesignService.Saved saved -> shell.go("designs?id=" + saved.id(), "labels.saved");
+            case LabelDesignService.NotSaved not -> messages.refuse(not.faults());
         };
     }
 
     public String delete() {
-        return shell.go("designs", designs.delete(shell.parameter("id")) ? "labels.deleted" : "labels.design-unknown");
+        return shell.go(
+                "designs",
+                labelDesignService.delete(shell.parameter("id")) ? "labels.deleted" : "labels.design-unknown");
     }
 
     private LabelDesign typed() {

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.label;
 
 import com.jitrace.app.goods.printing.PrintOrder;
-import com.jitrace.app.goods.printing.PrintOutcome;
+import com.jitrace.app.goods.printing.PrintResult;
 import com.jitrace.app.web.console.form.ListMessages;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -22,20 +22,20 @@ class PrintMessages {
     }
 
     /** The result of a step that was taken. */
-    <T> Optional<T> value(PrintOutcome<T> outcome) {
+    <T> Optional<T> value(PrintResult<T> outcome) {
         switch (outcome) {
-            case PrintOutcome.Done<T> done -> {
+            case PrintResult.Done<T> done -> {
                 return Optional.of(done.value());
             }
-            case PrintOutcome.Refused<T> refused -> messages.refuse(refused.faults());
-            case PrintOutcome.Unknown<T> unknown -> shell.refuse(shell.say("print.unknown"));
+            case PrintResult.Refused<T> refused -> messages.refuse(refused.faults());
+            case PrintResult.Unknown<T> unknown -> shell.refuse(shell.say("print.unknown"));
         }
         return Optional.empty();
     }
 
     /** Goes to the order with this message, or stays and shows the faults. */
     @Nullable
-    String tell(PrintOutcome<PrintOrder> outcome, String key) {
+    String tell(PrintResult<PrintOrder> outcome, String key) {
         return value(outcome)
                 .map(order -> shell.go("printing?id=" + order.id(), key))
                 .orElse(null);

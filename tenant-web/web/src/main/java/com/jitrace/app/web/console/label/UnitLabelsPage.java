@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.label;
 
-import com.jitrace.app.goods.label.logistic.LabellingUnits;
 import com.jitrace.app.goods.label.logistic.LogisticFormat;
+import com.jitrace.app.goods.label.logistic.LogisticLabelService;
 import com.jitrace.app.goods.label.logistic.LogisticUnit;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -21,34 +21,39 @@ public class UnitLabelsPage {
 
     private final List<LabelFile> files = new ArrayList<>();
     private Optional<LogisticUnit> shown = Optional.empty();
-    private final LabellingUnits labelling;
-    private final Here here;
+    private final LogisticLabelService logisticLabelService;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    UnitLabelsPage(LabellingUnits labelling, Here here, Shell shell) {
-        this.labelling = labelling;
-        this.here = here;
+    UnitLabelsPage(LogisticLabelService logisticLabelService, PageAddress pageAddress, Shell shell) {
+        this.logisticLabelService = logisticLabelService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     @PostConstruct
     void load() {
-        String code = here.text("code");
-        LabellingUnits.Cases cases =
-                code.isEmpty() ? new LabellingUnits.OfBatch(here.text("batch")) : new LabellingUnits.Inside(code);
-        shown = code.isEmpty() ? labelling.list(cases, 0, 1).stream().findFirst() : labelling.find(code);
+        String code = pageAddress.text("code");
+        LogisticLabelService.Cases cases = code.isEmpty()
+                ? new LogisticLabelService.OfBatch(pageAddress.text("batch"))
+                : new LogisticLabelService.Inside(code);
+        shown = code.isEmpty()
+                ? logisticLabelService.list(cases, 0, 1).stream().findFirst()
+                : logisticLabelService.find(code);
         if (shown.isEmpty()) {
             return;
         }
         if (!code.isEmpty()) {
             files.add(new LabelFile(shell.say("logistic.own"), query()));
         }
-        int count = labelling.count(cases);
-        for (int offset = 0; offset < count; offset += LabellingUnits.LABELS_PER_FILE_MAX) {
+        int count = logisticLabelService.count(cases);
+        for (int offset = 0; offset < count; offset += LogisticLabelService.LABELS_PER_FILE_MAX) {
             files.add(new LabelFile(
                     shell.say(
-                            "logistic.cases", offset + 1, Math.min(count, offset + LabellingUnits.LABELS_PER_FILE_MAX)),
+                            "logistic.cases",
+                            offset + 1,
+                            Math.min(count, offset + LogisticLabelService.LABELS_PER_FILE_MAX)),
                     query("inside") + "&offset=" + offset));
         }
     }
@@ -62,9 +67,9 @@ public class UnitLabelsPage {
     }
 
     private String query(String unitParameter) {
-        return here.text("code").isEmpty()
-                ? "batch=" + here.encoded(here.text("batch"))
-                : unitParameter + "=" + here.encoded(here.text("code"));
+        return pageAddress.text("code").isEmpty()
+                ? "batch=" + pageAddress.encoded(pageAddress.text("batch"))
+                : unitParameter + "=" + pageAddress.encoded(pageAddress.text("code"));
     }
 
     public boolean lacksSscc() {
@@ -72,7 +77,7 @@ public class UnitLabelsPage {
     }
 
     public String preview() {
-        return shown.map(unit -> SvgAddress.of(LogisticFormat.preview(unit, labelling.sender())))
+        return shown.map(unit -> SvgAddress.of(LogisticFormat.preview(unit, logisticLabelService.sender())))
                 .orElse("");
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.layout;
 
 import com.jitrace.app.organisation.approval.ApprovalRequest;
-import com.jitrace.app.supply.recall.RecalledProducts;
+import com.jitrace.app.supply.recall.RecalledProductNames;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -15,12 +15,12 @@ public class ApprovalWords {
 
     private static final int PRODUCTS_NAMED_MAX = 3;
 
-    private final RecalledProducts recalled;
+    private final RecalledProductNames recalledProductNames;
     private final Shell shell;
 
     @Inject
-    ApprovalWords(RecalledProducts recalled, Shell shell) {
-        this.recalled = recalled;
+    ApprovalWords(RecalledProductNames recalledProductNames, Shell shell) {
+        this.recalledProductNames = recalledProductNames;
         this.shell = shell;
     }
 
@@ -29,7 +29,7 @@ public class ApprovalWords {
         Object[] words = request.words();
         words[0] = request.kind().equals("receiving.override")
                 ? shell.items(request.subject())
-                : withProducts(request.subject(), recalled.read(request));
+                : withProducts(request.subject(), recalledProductNames.read(request));
         return shell.say(request.textKey(), words);
     }
 

@@ -48,7 +48,7 @@ public class Navigation {
 
     private final CurrentUser user;
     private final ChangeMarkQueries changeMarkQueries;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private final OwnTradeQueries ownTradeQueries;
     private long jobs = -1;
@@ -58,13 +58,13 @@ public class Navigation {
     Navigation(
             CurrentUser user,
             ChangeMarkQueries changeMarkQueries,
-            Here here,
+            PageAddress pageAddress,
             Shell shell,
             OwnTradeQueries ownTradeQueries) {
         this.ownTradeQueries = ownTradeQueries;
         this.user = user;
         this.changeMarkQueries = changeMarkQueries;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -77,7 +77,9 @@ public class Navigation {
             sections = Menu.at(
                     listPage(),
                     user.required(),
-                    Menu.isForParts(here.page()) ? ownTradeQueries.profile().withParts() : ownTradeQueries.profile());
+                    Menu.isForParts(pageAddress.page())
+                            ? ownTradeQueries.profile().withParts()
+                            : ownTradeQueries.profile());
         }
         return sections.stream();
     }
@@ -98,14 +100,14 @@ public class Navigation {
     public List<MenuLink> neighbours() {
         return sections()
                 .map(Menu.Section::pages)
-                .filter(pages -> pages.size() > 1 && pages.contains(here.page()))
+                .filter(pages -> pages.size() > 1 && pages.contains(pageAddress.page()))
                 .flatMap(List::stream)
-                .map(page -> new MenuLink(page, shell.say("nav." + page), "", page, page.equals(here.page())))
+                .map(page -> new MenuLink(page, shell.say("nav." + page), "", page, page.equals(pageAddress.page())))
                 .toList();
     }
 
     private String listPage() {
-        return BELOW.getOrDefault(here.page(), here.page());
+        return BELOW.getOrDefault(pageAddress.page(), pageAddress.page());
     }
 
     /** The pages of one entry of the menu. */
@@ -119,7 +121,7 @@ public class Navigation {
 
     /** The address of this page's topic in the manual. */
     public String manual() {
-        return ManualTopics.address(here.page());
+        return ManualTopics.address(pageAddress.page());
     }
 
     /** Whether the signed-in person may open this page. */
@@ -136,7 +138,7 @@ public class Navigation {
 
     /** What {@link PulseServlet} answers as long as this page is up to date. */
     public String stamp() {
-        return changeMarkQueries.stampWith(here.text("transport"));
+        return changeMarkQueries.stampWith(pageAddress.text("transport"));
     }
 
     /** The first letters of a name's first two words. */

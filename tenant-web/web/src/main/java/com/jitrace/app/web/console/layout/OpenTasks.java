@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.consumer.report.HandlingReports;
+import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.approval.TwoPersons;
+import com.jitrace.app.organisation.approval.ApprovalService;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
@@ -14,22 +14,22 @@ import java.util.List;
 /** Collects what waits for a person: decisions, reports of consumers, and the tasks of every group of pages. */
 @RequestScoped
 class OpenTasks {
-    private final TwoPersons persons;
-    private final HandlingReports reports;
-    private final Instance<WorkWaiting> waiting;
+    private final ApprovalService approvalService;
+    private final ReportHandlingService reportHandlingService;
+    private final Instance<TodoSource> waiting;
     private final Shell shell;
     private final ApprovalWords words;
 
     @Inject
     OpenTasks(
-            TwoPersons persons,
-            HandlingReports reports,
-            Instance<WorkWaiting> waiting,
+            ApprovalService approvalService,
+            ReportHandlingService reportHandlingService,
+            Instance<TodoSource> waiting,
             Shell shell,
             ApprovalWords words) {
         this.words = words;
-        this.persons = persons;
-        this.reports = reports;
+        this.approvalService = approvalService;
+        this.reportHandlingService = reportHandlingService;
         this.waiting = waiting;
         this.shell = shell;
     }
@@ -37,11 +37,12 @@ class OpenTasks {
     /** The most urgent first. */
     List<Todo> of(SignedIn who) {
         List<Todo> all = new ArrayList<>();
-        persons.waitingFor(who)
+        approvalService
+                .waitingFor(who)
                 .forEach(request ->
                         all.add(new Todo(shell.say("home.decide", words.asked(request)), "/console/tasks.xhtml")));
         boolean readsReports = who.has(Role.BRAND_USER) || who.has(Role.BRAND_ADMIN) || who.has(Role.OPERATOR);
-        long unread = readsReports ? reports.waiting() : 0;
+        long unread = readsReports ? reportHandlingService.waiting() : 0;
         if (unread > 0) {
             all.add(new Todo(shell.say("home.reports", unread), "/console/reports.xhtml"));
         }

@@ -5,14 +5,14 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Minute;
+import com.jitrace.app.text.MinuteFormat;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.security.PageAccess;
 import com.jitrace.app.web.security.WebSettings;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.signin.ChosenTheme;
 import com.jitrace.app.web.security.signin.PasskeySignIn;
-import com.jitrace.app.web.security.signin.SigningIn;
+import com.jitrace.app.web.security.signin.SignInFlow;
 import com.jitrace.chain.gateway.Standstill;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.application.FacesMessage;
@@ -39,7 +39,7 @@ public class Shell {
     private static final String NOTICE = "jitrace.notice";
 
     private final CurrentUser user;
-    private final SigningIn desk;
+    private final SignInFlow signInFlow;
     private final OwnTradeQueries ownTradeQueries;
     private final WebSettings settings;
     private final PasskeySignIn passkeySignIn;
@@ -49,12 +49,12 @@ public class Shell {
     @Inject
     Shell(
             CurrentUser user,
-            SigningIn desk,
+            SignInFlow signInFlow,
             OwnTradeQueries ownTradeQueries,
             WebSettings settings,
             PasskeySignIn passkeySignIn) {
         this.user = user;
-        this.desk = desk;
+        this.signInFlow = signInFlow;
         this.ownTradeQueries = ownTradeQueries;
         this.settings = settings;
         this.passkeySignIn = passkeySignIn;
@@ -65,7 +65,7 @@ public class Shell {
 
     public Texts text() {
         if (texts == null) {
-            texts = Texts.in(desk.language(request(), response()));
+            texts = Texts.in(signInFlow.language(request(), response()));
         }
         return texts;
     }
@@ -174,7 +174,7 @@ public class Shell {
     }
 
     public String minute(long millis) {
-        return Minute.of(millis, zone());
+        return MinuteFormat.of(millis, zone());
     }
 
     /** The organisation's time zone. */
@@ -204,7 +204,7 @@ public class Shell {
     }
 
     public String signOut() {
-        desk.signOut(request(), response());
+        signInFlow.signOut(request(), response());
         return "/console/signin.xhtml?faces-redirect=true";
     }
 
@@ -219,11 +219,11 @@ public class Shell {
     }
 
     Optional<String> signIn(String name, String password) {
-        SigningIn.Outcome outcome = desk.signIn(request(), response(), name, password);
-        if (outcome instanceof SigningIn.Welcome) {
+        SignInFlow.Outcome outcome = signInFlow.signIn(request(), response(), name, password);
+        if (outcome instanceof SignInFlow.Welcome) {
             return Optional.of(start());
         }
-        refuse(outcome instanceof SigningIn.Wait wait ? say("signin.wait", wait.seconds()) : say("signin.wrong"));
+        refuse(outcome instanceof SignInFlow.Wait wait ? say("signin.wait", wait.seconds()) : say("signin.wrong"));
         return Optional.empty();
     }
 

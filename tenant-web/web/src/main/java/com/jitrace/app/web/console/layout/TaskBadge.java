@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.layout;
 
 import com.jitrace.app.channel.alert.AlertQueries;
-import com.jitrace.app.consumer.report.HandlingReports;
+import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.organisation.account.CurrentUser;
-import com.jitrace.app.organisation.approval.TwoPersons;
-import com.jitrace.app.supply.quality.ReadingNotices;
+import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.supply.quality.QualityNoticeViewService;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -18,30 +18,30 @@ public class TaskBadge {
 
     private final CurrentUser user;
     private final AlertQueries alertQueries;
-    private final TwoPersons persons;
-    private final ReadingNotices notices;
-    private final HandlingReports reports;
+    private final ApprovalService approvalService;
+    private final QualityNoticeViewService qualityNoticeViewService;
+    private final ReportHandlingService reportHandlingService;
 
     @Inject
     TaskBadge(
             CurrentUser user,
             AlertQueries alertQueries,
-            TwoPersons persons,
-            ReadingNotices notices,
-            HandlingReports reports) {
+            ApprovalService approvalService,
+            QualityNoticeViewService qualityNoticeViewService,
+            ReportHandlingService reportHandlingService) {
         this.user = user;
         this.alertQueries = alertQueries;
-        this.persons = persons;
-        this.notices = notices;
-        this.reports = reports;
+        this.approvalService = approvalService;
+        this.qualityNoticeViewService = qualityNoticeViewService;
+        this.reportHandlingService = reportHandlingService;
     }
 
     public long count() {
         if (count < 0) {
             count = alertQueries.countOpen().pressing()
-                    + persons.waitingFor(user.required()).size()
-                    + notices.readOpenCount()
-                    + reports.waiting();
+                    + approvalService.waitingFor(user.required()).size()
+                    + qualityNoticeViewService.readOpenCount()
+                    + reportHandlingService.waiting();
         }
         return count;
     }

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.layout;
 
-import com.jitrace.app.limit.Busy;
-import com.jitrace.app.organisation.session.FactorDue;
-import com.jitrace.app.sync.chainstatus.ChainUnavailable;
+import com.jitrace.app.limit.NoFreeSlotException;
+import com.jitrace.app.organisation.session.FactorRequiredException;
+import com.jitrace.app.sync.chainstatus.ChainUnavailableException;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.faces.application.FacesMessage;
 import jakarta.faces.context.ExceptionHandler;
@@ -40,10 +40,10 @@ public class UnavailableOnPages extends ExceptionHandlerFactory {
 
     /** What the page says; empty for exceptions of another kind. */
     private static Optional<String> sentence(Throwable thrown) {
-        return in(thrown, ChainUnavailable.class)
+        return in(thrown, ChainUnavailableException.class)
                 .map(still -> shell().say("standstill.refused", shell().sentence(still.why())))
-                .or(() -> in(thrown, Busy.class).map(busy -> shell().say("server.busy")))
-                .or(() -> in(thrown, FactorDue.class).map(due -> askForFactor()));
+                .or(() -> in(thrown, NoFreeSlotException.class).map(busy -> shell().say("server.busy")))
+                .or(() -> in(thrown, FactorRequiredException.class).map(due -> askForFactor()));
     }
 
     /** The message gets a link that opens another tab, so the form keeps what was typed. */

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.line;
 
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.packing.PackingByScans;
-import com.jitrace.app.goods.packing.Station;
+import com.jitrace.app.goods.packing.PackingStation;
+import com.jitrace.app.goods.packing.ScanPackingService;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
 import com.jitrace.app.web.console.layout.Shell;
@@ -21,25 +21,25 @@ public class PackPage {
     private static final int USUAL_ITEMS_PER_CASE = 6;
 
     private final PlaceForm place = new PlaceForm();
-    private Optional<Station> station = Optional.empty();
+    private Optional<PackingStation> station = Optional.empty();
     private @Nullable Integer each = USUAL_ITEMS_PER_CASE;
     private @Nullable Integer cases;
     private boolean numbered;
     private String lot = "";
-    private final PackingByScans packing;
+    private final ScanPackingService scanPackingService;
     private final PlaceField placeField;
     private final Shell shell;
 
     @Inject
-    PackPage(PackingByScans packing, PlaceField placeField, Shell shell) {
-        this.packing = packing;
+    PackPage(ScanPackingService scanPackingService, PlaceField placeField, Shell shell) {
+        this.scanPackingService = scanPackingService;
         this.placeField = placeField;
         this.shell = shell;
     }
 
     @PostConstruct
     void begin() {
-        station = packing.station();
+        station = scanPackingService.station();
         placeField.prefill(place);
     }
 
@@ -47,7 +47,7 @@ public class PackPage {
         return station.isPresent();
     }
 
-    public Station.Setup setup() {
+    public PackingStation.Setup setup() {
         return station.orElseThrow().setup();
     }
 
@@ -55,15 +55,15 @@ public class PackPage {
         if (!placeField.accept(place)) {
             return null;
         }
-        List<Refusal> refusals = packing.start(
-                new Station.Setup(each == null ? 0 : each, cases == null ? 0 : cases, numbered, lot, place.where()));
+        List<Refusal> refusals = scanPackingService.start(new PackingStation.Setup(
+                each == null ? 0 : each, cases == null ? 0 : cases, numbered, lot, place.where()));
         return refusals.isEmpty()
                 ? shell.go("pack", "line.ready")
                 : shell.refuse(refusals.getFirst().sentence(shell.text()));
     }
 
     public String finish() {
-        packing.finish();
+        scanPackingService.finish();
         return shell.go("units", "line.finished");
     }
 

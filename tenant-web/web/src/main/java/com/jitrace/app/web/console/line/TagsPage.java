@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.line;
 
-import com.jitrace.app.goods.nfc.TaggingItems;
+import com.jitrace.app.goods.nfc.NfcTagService;
 import com.jitrace.app.insight.stock.ProductListQueries;
-import com.jitrace.app.web.console.form.Numbers;
+import com.jitrace.app.web.console.form.ItemNumberConversion;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.FilterOption;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -19,28 +19,28 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class TagsPage {
     private final RangeForm range = new RangeForm();
-    private final TaggingItems tagging;
+    private final NfcTagService nfcTagService;
     private final ProductListQueries productListQueries;
     private final Shell shell;
-    private final Here here;
+    private final PageAddress pageAddress;
 
     @Inject
-    TagsPage(TaggingItems tagging, ProductListQueries productListQueries, Shell shell, Here here) {
-        this.tagging = tagging;
+    TagsPage(NfcTagService nfcTagService, ProductListQueries productListQueries, Shell shell, PageAddress pageAddress) {
+        this.nfcTagService = nfcTagService;
         this.productListQueries = productListQueries;
         this.shell = shell;
-        this.here = here;
+        this.pageAddress = pageAddress;
     }
 
-    public RowSource<TaggingItems.TagRange> rows() {
-        return tagging::page;
+    public RowSource<NfcTagService.TagRange> rows() {
+        return nfcTagService::page;
     }
 
-    public String name(TaggingItems.TagRange row) {
+    public String name(NfcTagService.TagRange row) {
         return shell.say(
                 "tags.items",
                 row.items().ref(),
-                Numbers.of(row.items().first(), row.items().last()));
+                ItemNumberConversion.of(row.items().first(), row.items().last()));
     }
 
     public List<FilterOption> orders() {
@@ -50,14 +50,14 @@ public class TagsPage {
     }
 
     public @Nullable String ask() {
-        return switch (tagging.ask(range.selection())) {
-            case TaggingItems.Asked asked -> shell.go("tags", "tags.asked");
-            case TaggingItems.NotAsked not -> shell.refuse(not.refusal().sentence(shell.text()));
+        return switch (nfcTagService.ask(range.selection())) {
+            case NfcTagService.Asked asked -> shell.go("tags", "tags.asked");
+            case NfcTagService.NotAsked not -> shell.refuse(not.refusal().sentence(shell.text()));
         };
     }
 
     public @Nullable String withdraw() {
-        return tagging.withdraw(here.text("id"))
+        return nfcTagService.withdraw(pageAddress.text("id"))
                 ? shell.go("tags", "tags.withdrawn")
                 : shell.refuse(shell.say("tags.unknown"));
     }

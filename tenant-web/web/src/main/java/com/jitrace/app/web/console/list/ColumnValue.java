@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.list;
 
-import com.jitrace.app.text.Minute;
+import com.jitrace.app.text.MinuteFormat;
 import jakarta.el.ELContext;
 import jakarta.el.ValueExpression;
 import java.time.ZoneId;
@@ -42,6 +42,6 @@ record ColumnValue(String name, String title, Type type, ValueExpression express
         } else if (type == Type.NUMBER) {
             return number;
         }
-        return number.longValue() == 0 ? "" : Minute.of(number.longValue(), zone);
+        return number.longValue() == 0 ? "" : MinuteFormat.of(number.longValue(), zone);
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.list;
 
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import java.util.List;
 
 /**
@@ -10,9 +10,9 @@ import java.util.List;
  *
  * @param prefix of these names, like "keys."; "" for a page's main list
  */
-public record ListAddress(Here here, String prefix) {
-    public static ListQuery mainQuery(Here here) {
-        return new ListAddress(here, "").query();
+public record ListAddress(PageAddress here, String prefix) {
+    public static ListQuery mainQuery(PageAddress pageAddress) {
+        return new ListAddress(pageAddress, "").query();
     }
 
     ListQuery query() {

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.list;
 
-import com.jitrace.app.insight.export.ExportingLists;
+import com.jitrace.app.insight.export.ListExportService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.table.SheetFormat;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.ExternalContext;
@@ -24,17 +24,22 @@ class ListExports {
     private static final Pattern ASKED = Pattern.compile("([a-z]+)\\.(csv|xlsx)");
 
     private final PageLists lists;
-    private final ExportingLists exporting;
+    private final ListExportService listExportService;
     private final CurrentUser user;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    ListExports(PageLists lists, ExportingLists exporting, CurrentUser user, Here here, Shell shell) {
+    ListExports(
+            PageLists lists,
+            ListExportService listExportService,
+            CurrentUser user,
+            PageAddress pageAddress,
+            Shell shell) {
         this.lists = lists;
-        this.exporting = exporting;
+        this.listExportService = listExportService;
         this.user = user;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -46,14 +51,14 @@ class ListExports {
         }
         ListModel list = offered.get();
         ExportOrder order = new ExportOrder(
-                here.address(),
+                pageAddress.address(),
                 asked.group(1),
                 list.exportedColumns(),
                 SheetFormat.valueOf(asked.group(2).toUpperCase(Locale.ROOT)),
                 shell.text().language());
-        List<String> ticked = here.texts(PageLists.TICKED);
+        List<String> ticked = pageAddress.texts(PageLists.TICKED);
         boolean asJob = faces.isPostback() && !user.required().has(Role.AUDITOR);
-        int rowsMax = asJob ? ExportingLists.ROWS_MAX : ExportingLists.ROWS_AT_ONCE_MAX;
+        int rowsMax = asJob ? ListExportService.ROWS_MAX : ListExportService.ROWS_AT_ONCE_MAX;
         if (list.withKeys(ticked).size() != ticked.size()) {
             shell.refuse(shell.say("list.changed"));
         } else if (!ticked.isEmpty()) {
@@ -61,7 +66,7 @@ class ListExports {
         } else if (list.total() > rowsMax) {
             shell.refuse(shell.say("list.too-long", rowsMax));
         } else if (asJob) {
-            exporting.order(order.fileName(), order.json(), list.total());
+            listExportService.order(order.fileName(), order.json(), list.total());
             faces.getApplication()
                     .getNavigationHandler()
                     .handleNavigation(faces, null, shell.go("jobs", "list.export-started", list.total()));
@@ -71,7 +76,7 @@ class ListExports {
                     list,
                     order,
                     list.reader()
-                            .read(list.query().upTo(ExportingLists.ROWS_MAX))
+                            .read(list.query().upTo(ListExportService.ROWS_MAX))
                             .rows());
         }
     }
@@ -80,7 +85,7 @@ class ListExports {
     private void send(FacesContext faces, ListModel list, ExportOrder order, List<?> rows) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         list.reader().export(file, order.format(), order.columns(), rows.stream());
-        exporting.log(order.fileName());
+        listExportService.log(order.fileName());
         ExternalContext response = faces.getExternalContext();
         response.setResponseContentType(order.format().mediaType());
         response.setResponseHeader("Content-Disposition", "attachment; filename=\"" + order.fileName() + "\"");

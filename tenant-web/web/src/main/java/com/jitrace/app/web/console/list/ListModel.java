@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.list;
 
-import com.jitrace.app.insight.export.ExportingLists;
+import com.jitrace.app.insight.export.ListExportService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.faces.context.FacesContext;
 import java.util.Collection;
@@ -27,9 +27,9 @@ public final class ListModel extends LazyDataModel<Object> {
     private final transient ListRows<?> page;
     private final transient List<Object> rows;
 
-    ListModel(FacesContext faces, ListTable table, Here here, Shell shell) {
+    ListModel(FacesContext faces, ListTable table, PageAddress pageAddress, Shell shell) {
         this.shell = shell;
-        address = new ListAddress(here, table.prefix());
+        address = new ListAddress(pageAddress, table.prefix());
         columns = table.getChildren().stream()
                 .filter(child -> child instanceof ListColumn && child.isRendered())
                 .map(ListColumn.class::cast)
@@ -91,7 +91,7 @@ public final class ListModel extends LazyDataModel<Object> {
     }
 
     public boolean isExportedAtOnce() {
-        return total() <= ExportingLists.ROWS_AT_ONCE_MAX;
+        return total() <= ListExportService.ROWS_AT_ONCE_MAX;
     }
 
     public List<ListColumn> switchable() {

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.list;
 
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.faces.component.UIComponent;
 import jakarta.faces.component.visit.VisitCallback;
@@ -24,9 +24,9 @@ public class ListTable extends DataTable {
         setRows(ListQuery.PAGE_ROWS_MAX);
     }
 
-    ListModel open(Here here, Shell shell) {
+    ListModel open(PageAddress pageAddress, Shell shell) {
         if (model == null) {
-            model = new ListModel(getFacesContext(), this, here, shell);
+            model = new ListModel(getFacesContext(), this, pageAddress, shell);
             setFirst(model.offset());
             setPaginator(model.total() > getRows());
         }

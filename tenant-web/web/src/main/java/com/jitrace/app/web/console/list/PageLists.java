@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.list;
 
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.el.ELContext;
 import jakarta.enterprise.context.RequestScoped;
@@ -23,12 +23,12 @@ public class PageLists {
     static final String TICKED = "ticked";
 
     private final Map<String, ListModel> models = new HashMap<>();
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    PageLists(Here here, Shell shell) {
-        this.here = here;
+    PageLists(PageAddress pageAddress, Shell shell) {
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -45,7 +45,7 @@ public class PageLists {
                 asked -> table(id)
                         .orElseThrow(
                                 () -> new IllegalStateException("the list " + id + " is inside a form or a repetition"))
-                        .open(here, shell));
+                        .open(pageAddress, shell));
     }
 
     Optional<ListModel> offered(String id) {
@@ -61,11 +61,11 @@ public class PageLists {
 
     /** Calls a bean's method with the key of one row, or of each ticked row. The page then says how often each outcome occurred. */
     public @Nullable Object act(Object bean, String method) {
-        if (here.texts(TICKED).isEmpty()) {
-            return call(bean, method, here.text("row"));
+        if (pageAddress.texts(TICKED).isEmpty()) {
+            return call(bean, method, pageAddress.text("row"));
         }
         Map<String, Integer> outcomes = new LinkedHashMap<>();
-        for (String key : here.texts(TICKED).stream()
+        for (String key : pageAddress.texts(TICKED).stream()
                 .distinct()
                 .limit(ListQuery.PAGE_ROWS_MAX)
                 .toList()) {
@@ -74,7 +74,7 @@ public class PageLists {
             }
         }
         String next = shell.go(
-                here.again(),
+                pageAddress.again(),
                 "list.outcomes",
                 outcomes.entrySet().stream()
                         .map(one -> shell.say("list.outcome", one.getValue(), one.getKey()))

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.manufacturer;
 
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.supply.assembly.AsBuilt;
-import com.jitrace.app.supply.assembly.AssemblingItems;
-import com.jitrace.app.text.Spelling;
+import com.jitrace.app.supply.assembly.AssemblyService;
+import com.jitrace.app.text.SpellingNormaliser;
 import com.jitrace.app.web.console.form.PlaceForm;
-import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.goods.PlaceField;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
@@ -30,9 +30,9 @@ public class AssemblePage {
     private static final Pattern LOT_AND_AMOUNT =
             Pattern.compile("(.{0,99}\\S)\\s+([0-9][0-9.,]*(?: ?[A-Za-z]{1,2}[2²]?)?)");
 
-    private final AssemblingItems assembling;
+    private final AssemblyService assemblyService;
     private final Shell shell;
-    private final MovementOutcome outcome;
+    private final MovementResultMessages movementResultMessages;
     private final PlaceField placeField;
     private String words = "";
     private String item = "";
@@ -43,10 +43,14 @@ public class AssemblePage {
     private @Nullable AsBuilt built;
 
     @Inject
-    AssemblePage(AssemblingItems assembling, Shell shell, MovementOutcome outcome, PlaceField placeField) {
-        this.assembling = assembling;
+    AssemblePage(
+            AssemblyService assemblyService,
+            Shell shell,
+            MovementResultMessages movementResultMessages,
+            PlaceField placeField) {
+        this.assemblyService = assemblyService;
         this.shell = shell;
-        this.outcome = outcome;
+        this.movementResultMessages = movementResultMessages;
         this.placeField = placeField;
     }
 
@@ -61,51 +65,54 @@ public class AssemblePage {
     public record Fault(String subject, String sentence) {}
 
     public @Nullable String compare() {
-        scanned().ifPresent(scanned -> built = assembling.compare(scanned, !moreFollows));
+        scanned().ifPresent(scanned -> built = assemblyService.compare(scanned, !moreFollows));
         return null;
     }
 
     public @Nullable String assemble() {
-        return record("assemble", scanned -> assembling.assemble(scanned, !moreFollows, place.where()));
+        return record("assemble", scanned -> assemblyService.assemble(scanned, !moreFollows, place.where()));
     }
 
     public @Nullable String takeOut() {
-        return record("disassemble", scanned -> assembling.takeOut(scanned, place.where()));
+        return record("disassemble", scanned -> assemblyService.takeOut(scanned, place.where()));
     }
 
     /** Records the scanned parts as scrapped. */
     public @Nullable String scrap() {
         return words.isBlank()
                 ? shell.refuseAt("why", shell.say("receiving.words"))
-                : record("destroy", scanned -> assembling.scrap(scanned.parts(), words, place.where()));
+                : record("destroy", scanned -> assemblyService.scrap(scanned.parts(), words, place.where()));
     }
 
     /** The same result with the names of lots and part numbers in place of their ids. */
-    private Recorded named(Recorded recorded) {
-        return recorded instanceof Recorded.NotRecorded not
-                ? new Recorded.NotRecorded(not.refusals().stream()
+    private RecordingResult named(RecordingResult recorded) {
+        return recorded instanceof RecordingResult.NotRecorded not
+                ? new RecordingResult.NotRecorded(not.refusals().stream()
                         .map(one -> one.subject().matches("[0-9a-f]{32}")
-                                ? one.withSubject(assembling.name(one.subject()))
+                                ? one.withSubject(assemblyService.name(one.subject()))
                                 : one)
                         .toList())
                 : recorded;
     }
 
     private @Nullable String record(
-            String act, java.util.function.Function<AssemblingItems.Scanned, Recorded> recording) {
+            String act, java.util.function.Function<AssemblyService.Scanned, RecordingResult> recording) {
         if (!placeField.accept(place)) {
             return null;
         }
-        Optional<AssemblingItems.Scanned> scanned = scanned();
-        return scanned.isEmpty() ? null : outcome.tell("assemble", act, named(recording.apply(scanned.get())));
+        Optional<AssemblyService.Scanned> scanned = scanned();
+        return scanned.isEmpty()
+                ? null
+                : movementResultMessages.tell("assemble", act, named(recording.apply(scanned.get())));
     }
 
     /** Reads one lot and quantity from each line; shows the first unreadable line as a fault. */
-    private Optional<AssemblingItems.Scanned> scanned() {
+    private Optional<AssemblyService.Scanned> scanned() {
         List<AssemblyRecorder.Amount> amounts = new ArrayList<>();
         for (String line :
                 counted.isBlank() ? List.<String>of() : counted.lines().toList()) {
-            Matcher words = LOT_AND_AMOUNT.matcher(Spelling.plain(line).strip());
+            Matcher words =
+                    LOT_AND_AMOUNT.matcher(SpellingNormaliser.plain(line).strip());
             if (!words.matches()) {
                 shell.refuse(shell.say("assembly.counted-line", line.trim()));
                 return Optional.empty();
@@ -113,7 +120,7 @@ public class AssemblePage {
             amounts.add(AssemblyRecorder.Amount.of(words.group(1), words.group(2)));
         }
         List<String> codes = parts.isBlank() ? List.of() : List.of(parts.trim().split("[\\s,]+"));
-        return Optional.of(new AssemblingItems.Scanned(item.trim(), codes, amounts));
+        return Optional.of(new AssemblyService.Scanned(item.trim(), codes, amounts));
     }
 
     public boolean isCompared() {
@@ -129,7 +136,7 @@ public class AssemblePage {
                 ? List.of()
                 : built.lines().stream()
                         .map(line -> new Row(
-                                assembling.name(line.designed().part()),
+                                assemblyService.name(line.designed().part()),
                                 line.designed().written(),
                                 line.designed().unit().written(line.inside()),
                                 line.designed().unit().written(line.added()),
@@ -146,7 +153,7 @@ public class AssemblePage {
                 ? List.of()
                 : built.refusals().stream()
                         .map(refusal -> new Fault(
-                                shell.items(assembling.name(refusal.subject())), refusal.sentence(shell.text())))
+                                shell.items(assemblyService.name(refusal.subject())), refusal.sentence(shell.text())))
                         .toList();
     }
 

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.supply.assembly.Bill;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.TracingMode;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -11,17 +11,17 @@ public final class BillLineForm {
     private String part = "";
     private String quantity = "1";
     private String tolerance = "";
-    private String tracing = Tracing.PIECE.name();
+    private String tracing = TracingMode.PIECE.name();
 
     /** Empty when quantity or tolerance cannot be read. A material has no pieces to scan, so the form's first choice means its lot. */
     Optional<Bill.Line> line(MaterialUnit unit, boolean shown) {
-        Tracing chosen = Tracing.named(tracing).orElse(Tracing.PIECE);
+        TracingMode chosen = TracingMode.named(tracing).orElse(TracingMode.PIECE);
         return Bill.Line.read(
                         part,
                         unit,
                         quantity,
                         tolerance,
-                        unit != MaterialUnit.PIECE && chosen == Tracing.PIECE ? Tracing.LOT : chosen)
+                        unit != MaterialUnit.PIECE && chosen == TracingMode.PIECE ? TracingMode.LOT : chosen)
                 .map(line -> line.shown(shown));
     }
 

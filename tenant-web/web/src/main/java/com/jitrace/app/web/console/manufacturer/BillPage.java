@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.supply.assembly.Bill;
-import com.jitrace.app.supply.assembly.DesigningProducts;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.assembly.BillOfMaterialService;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public class BillPage {
     private static final int FURTHER_LINES = 5;
 
-    private final DesigningProducts designing;
+    private final BillOfMaterialService billOfMaterialService;
     private final TraceNames names;
     private final Shell shell;
     private String product = "";
@@ -32,8 +32,8 @@ public class BillPage {
     private @Nullable Optional<Bill> bill;
 
     @Inject
-    BillPage(DesigningProducts designing, TraceNames names, Shell shell) {
-        this.designing = designing;
+    BillPage(BillOfMaterialService billOfMaterialService, TraceNames names, Shell shell) {
+        this.billOfMaterialService = billOfMaterialService;
         this.names = names;
         this.shell = shell;
     }
@@ -52,7 +52,7 @@ public class BillPage {
 
     private Optional<Bill> bill() {
         if (bill == null) {
-            bill = product.isEmpty() ? Optional.empty() : designing.find(product);
+            bill = product.isEmpty() ? Optional.empty() : billOfMaterialService.find(product);
         }
         return bill;
     }
@@ -76,13 +76,13 @@ public class BillPage {
                         names.product(line.part()),
                         line.written(),
                         shell.say("tracing." + line.tracing().name()),
-                        line.tracing() != Tracing.NONE,
+                        line.tracing() != TracingMode.NONE,
                         line.shown()))
                 .toList();
     }
 
-    public Tracing[] tracings() {
-        return Tracing.values();
+    public TracingMode[] tracings() {
+        return TracingMode.values();
     }
 
     /** Adds the lines as one version; each replaces the one with the same part number. */
@@ -92,7 +92,7 @@ public class BillPage {
                         Stream.of(first),
                         further.stream().filter(one -> !one.getPart().isEmpty()))
                 .toList()) {
-            Optional<Bill.Line> line = form.line(designing.unit(form.getPart()), shown);
+            Optional<Bill.Line> line = form.line(billOfMaterialService.unit(form.getPart()), shown);
             if (line.isEmpty()) {
                 return shell.refuse(shell.say("material.amount-form"));
             }
@@ -122,14 +122,14 @@ public class BillPage {
     }
 
     private @Nullable String save(List<Bill.Line> lines) {
-        DesigningProducts.Saving saving = designing.save(product, lines);
-        if (saving instanceof DesigningProducts.NotSaved not) {
+        BillOfMaterialService.Saving saving = billOfMaterialService.save(product, lines);
+        if (saving instanceof BillOfMaterialService.NotSaved not) {
             return shell.refuse(shell.say(not.code()));
         }
         return shell.go(
                         "bill",
                         "bill.saved",
-                        ((DesigningProducts.Saved) saving).bill().version()) + "&product=" + product;
+                        ((BillOfMaterialService.Saved) saving).bill().version()) + "&product=" + product;
     }
 
     public String getProduct() {

@@ -4,10 +4,10 @@ import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
-import com.jitrace.app.supply.assembly.AssemblingItems;
-import com.jitrace.app.supply.assembly.MeasuringMaterials;
+import com.jitrace.app.supply.assembly.AssemblyService;
+import com.jitrace.app.supply.assembly.MaterialService;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.chain.entry.Stock;
@@ -34,24 +34,24 @@ public class MaterialsPage {
 
     public record StockedLot(String id, String material, String lot, String amount, String expires, boolean expired) {}
 
-    private final AssemblingItems assembling;
-    private final MeasuringMaterials measuring;
-    private final MovementOutcome outcome;
+    private final AssemblyService assemblyService;
+    private final MaterialService materialService;
+    private final MovementResultMessages movementResultMessages;
     private final TraceNames names;
     private final Shell shell;
     private final Clock clock;
 
     @Inject
     MaterialsPage(
-            AssemblingItems assembling,
-            MeasuringMaterials measuring,
-            MovementOutcome outcome,
+            AssemblyService assemblyService,
+            MaterialService materialService,
+            MovementResultMessages movementResultMessages,
             TraceNames names,
             Shell shell,
             Clock clock) {
-        this.assembling = assembling;
-        this.measuring = measuring;
-        this.outcome = outcome;
+        this.assemblyService = assemblyService;
+        this.materialService = materialService;
+        this.movementResultMessages = movementResultMessages;
         this.names = names;
         this.shell = shell;
         this.clock = clock;
@@ -61,7 +61,7 @@ public class MaterialsPage {
     public List<StockedLot> rows() {
         if (rows == null) {
             LocalDate today = LocalDate.ofInstant(clock.instant(), shell.zone());
-            rows = assembling.stock().stream()
+            rows = assemblyService.stock().stream()
                     .filter(one -> !one.label().isEmpty())
                     .map(one -> new StockedLot(
                             one.lot(),
@@ -76,8 +76,8 @@ public class MaterialsPage {
         return rows;
     }
 
-    public List<MeasuringMaterials.MeasuredMaterial> materials() {
-        return measuring.all();
+    public List<MaterialService.MeasuredMaterial> materials() {
+        return materialService.all();
     }
 
     public List<MaterialUnit> units() {
@@ -90,7 +90,7 @@ public class MaterialsPage {
 
     /** The chain would refuse too much only after the page has said that it is being recorded. */
     public @Nullable String bookOut() {
-        boolean enough = assembling.stock().stream()
+        boolean enough = assemblyService.stock().stream()
                 .anyMatch(one -> one.productId().equals(product)
                         && one.label().equalsIgnoreCase(LotRepository.tidy(lot))
                         && one.unit().read(amount).orElse(0L) <= one.quantity());
@@ -98,10 +98,10 @@ public class MaterialsPage {
     }
 
     private @Nullable String book(Stock.Flow way) {
-        return outcome.tell(
+        return movementResultMessages.tell(
                 "materials",
                 "stock",
-                assembling.count(
+                assemblyService.count(
                         product,
                         lot,
                         new AssemblyRecorder.Flow(way, 0, Optional.empty(), amount.isEmpty() ? "0" : amount, expires),
@@ -109,7 +109,7 @@ public class MaterialsPage {
     }
 
     public @Nullable String saveUnit() {
-        List<FieldFault> faults = measuring.setUnit(product, unit);
+        List<FieldFault> faults = materialService.setUnit(product, unit);
         return faults.isEmpty()
                 ? shell.go("materials", "material.unit-saved")
                 : shell.refuseAt(faults.getFirst().field(), faults.getFirst().in(shell.text()));

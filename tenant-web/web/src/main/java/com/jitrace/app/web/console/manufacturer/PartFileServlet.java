@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.manufacturer;
 
-import com.jitrace.app.supply.part.PartFiles;
+import com.jitrace.app.supply.part.PartFileService;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 public class PartFileServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient PartFiles files;
+    private final transient PartFileService partFileService;
 
     @Inject
-    public PartFileServlet(PartFiles files) {
-        this.files = files;
+    public PartFileServlet(PartFileService partFileService) {
+        this.partFileService = partFileService;
     }
 
     private static String given(@Nullable String parameter) {
@@ -33,9 +33,9 @@ public class PartFileServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String hash = given(request.getParameter("hash"));
         String party = given(request.getParameter("party"));
-        Optional<PartFiles.Shown> shown = party.isEmpty()
-                ? files.find(hash)
-                : files.findDrawing(party, given(request.getParameter("product")), hash);
+        Optional<PartFileService.Shown> shown = party.isEmpty()
+                ? partFileService.find(hash)
+                : partFileService.findDrawing(party, given(request.getParameter("product")), hash);
         if (shown.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
             return;

@@ -3,11 +3,11 @@ package com.jitrace.app.web.console.manufacturer;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.InternalProductService;
 import com.jitrace.app.goods.catalogue.Product;
-import com.jitrace.app.supply.part.Specifying;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.SpecificationService;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationText;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.web.console.insight.ProductList;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class PartsPage {
-    private final Specifying specifying;
+    private final SpecificationService specificationService;
     private final ProductList catalogue;
     private final InternalProductService internalProducts;
     private final Shell shell;
@@ -32,14 +32,18 @@ public class PartsPage {
     private String newSku = "";
 
     private String product = "";
-    private String tracing = Tracing.PIECE.name();
+    private String tracing = TracingMode.PIECE.name();
     private String characteristics = "";
-    private @Nullable List<Specifying.Row> rows;
+    private @Nullable List<SpecificationService.Row> rows;
 
     @Inject
-    PartsPage(Specifying specifying, ProductList catalogue, InternalProductService internalProducts, Shell shell) {
+    PartsPage(
+            SpecificationService specificationService,
+            ProductList catalogue,
+            InternalProductService internalProducts,
+            Shell shell) {
         this.internalProducts = internalProducts;
-        this.specifying = specifying;
+        this.specificationService = specificationService;
         this.catalogue = catalogue;
         this.shell = shell;
     }
@@ -47,7 +51,7 @@ public class PartsPage {
     /** Fills the form with the part number in the address. */
     @PostConstruct
     void begin() {
-        specifying.find(shell.parameter("id")).ifPresent(row -> {
+        specificationService.find(shell.parameter("id")).ifPresent(row -> {
             product = row.product().id();
             tracing = row.number().tracing().name();
             characteristics =
@@ -55,9 +59,9 @@ public class PartsPage {
         });
     }
 
-    public List<Specifying.Row> parts() {
+    public List<SpecificationService.Row> parts() {
         if (rows == null) {
-            rows = specifying.all();
+            rows = specificationService.all();
         }
         return rows;
     }
@@ -69,14 +73,14 @@ public class PartsPage {
     }
 
     public List<SelectItem> tracings() {
-        return Arrays.stream(Tracing.values())
+        return Arrays.stream(TracingMode.values())
                 .map(one -> new SelectItem(one.name(), shell.say("part.tracing." + one.name())))
                 .toList();
     }
 
     public List<SelectItem> traced() {
         return parts().stream()
-                .filter(row -> row.number().tracing() != Tracing.NONE)
+                .filter(row -> row.number().tracing() != TracingMode.NONE)
                 .map(row -> new SelectItem(row.product().id(), row.product().name()))
                 .toList();
     }
@@ -86,7 +90,7 @@ public class PartsPage {
         if (reading instanceof SpecificationText.Unread unread) {
             return shell.refuse(shell.say("part.line-unread", unread.line()));
         }
-        Optional<Tracing> chosen = Tracing.named(tracing);
+        Optional<TracingMode> chosen = TracingMode.named(tracing);
         Optional<Specification> specification = specification((SpecificationText.Read) reading);
         if (chosen.isEmpty() || specification.isEmpty()) {
             return shell.refuse(shell.say("part.specification-bad"));
@@ -95,14 +99,14 @@ public class PartsPage {
             return shell.refuse(shell.say("part.product-or-name"));
         } else if (product.isEmpty()) {
             switch (internalProducts.create(newName, newSku)) {
-                case ListOutcome.Stored stored -> product = stored.ids().getFirst();
-                case ListOutcome.NotStored not -> {
+                case SaveResult.Stored stored -> product = stored.ids().getFirst();
+                case SaveResult.NotStored not -> {
                     return shell.refuse(not.faults().getFirst().in(shell.text()));
                 }
             }
         }
-        Specifying.Outcome outcome = specifying.specify(product, chosen.get(), specification.get());
-        return outcome instanceof Specifying.Specified specified
+        SpecificationService.Outcome outcome = specificationService.specify(product, chosen.get(), specification.get());
+        return outcome instanceof SpecificationService.Specified specified
                 ? shell.go("parts", "part.specified", specified.version())
                 : shell.refuse(shell.say("part.unknown"));
     }
@@ -112,7 +116,7 @@ public class PartsPage {
         try {
             return Optional.of(new Specification(
                     read.characteristics(),
-                    specifying
+                    specificationService
                             .find(product)
                             .map(row -> row.specification().specification().attachments())
                             .orElse(List.of())));

@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.supply.purchasing.SupplierRatingQueries;
 import com.jitrace.app.supply.purchasing.SupplyFigures;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,11 +17,11 @@ public class SuppliersPage {
 
     private @Nullable List<SupplierRatingQueries.RefusedPiece> refused;
     private final SupplierRatingQueries supplierRatingQueries;
-    private final Here here;
+    private final PageAddress pageAddress;
 
     @Inject
-    SuppliersPage(SupplierRatingQueries supplierRatingQueries, Here here) {
-        this.here = here;
+    SuppliersPage(SupplierRatingQueries supplierRatingQueries, PageAddress pageAddress) {
+        this.pageAddress = pageAddress;
         this.supplierRatingQueries = supplierRatingQueries;
     }
 
@@ -35,7 +35,7 @@ public class SuppliersPage {
     /** The part number and supplier whose refused pieces the address asks for, or "". */
     public String chosen() {
         return rows().stream()
-                .filter(one -> one.key().equals(here.text("refused")))
+                .filter(one -> one.key().equals(pageAddress.text("refused")))
                 .map(one -> one.part() + " · " + one.partner())
                 .findFirst()
                 .orElse("");
@@ -43,7 +43,7 @@ public class SuppliersPage {
 
     public List<SupplierRatingQueries.RefusedPiece> refused() {
         if (refused == null) {
-            refused = supplierRatingQueries.refused(here.text("refused"));
+            refused = supplierRatingQueries.refused(pageAddress.text("refused"));
         }
         return refused;
     }

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.market;
 
 import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkService;
 import com.jitrace.app.goods.mark.GoodsName;
 import com.jitrace.app.goods.mark.MarkedGoods;
-import com.jitrace.app.goods.mark.MarkingGoods;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.annotation.PostConstruct;
@@ -25,25 +25,25 @@ public class GoodsMarksPage {
     private String goods = "";
     private String words = "";
 
-    private final MarkingGoods marking;
-    private final Here here;
+    private final GoodsMarkService goodsMarkService;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    GoodsMarksPage(MarkingGoods marking, Here here, Shell shell) {
-        this.marking = marking;
-        this.here = here;
+    GoodsMarksPage(GoodsMarkService goodsMarkService, PageAddress pageAddress, Shell shell) {
+        this.goodsMarkService = goodsMarkService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     @PostConstruct
     void begin() {
-        namedBy = here.choice("kind", GoodsName.Kind.CODES).name();
-        goods = here.text("code");
+        namedBy = pageAddress.choice("kind", GoodsName.Kind.CODES).name();
+        goods = pageAddress.text("code");
     }
 
     public RowSource<MarkedGoods> rows() {
-        return marking::page;
+        return goodsMarkService::page;
     }
 
     public List<String> marks() {
@@ -60,15 +60,15 @@ public class GoodsMarksPage {
         if (!marks().contains(mark) || !kinds().contains(namedBy)) {
             return shell.refuseAt("mark", shell.say("goods-mark.no-mark"));
         }
-        return switch (marking.mark(
+        return switch (goodsMarkService.mark(
                 new GoodsName(GoodsName.Kind.valueOf(namedBy), goods), GoodsMark.valueOf(mark), words)) {
-            case MarkingGoods.Marked marked ->
+            case GoodsMarkService.Marked marked ->
                 shell.go(
                         "marks?page=1",
                         marked.id().isPresent() ? "goods-mark.saved" : "goods-mark.lifted",
                         marked.items(),
                         marked.sold());
-            case MarkingGoods.NotMarked not -> {
+            case GoodsMarkService.NotMarked not -> {
                 not.refusals()
                         .forEach(refusal -> shell.refuseAt(
                                 "goods",
@@ -80,7 +80,7 @@ public class GoodsMarksPage {
     }
 
     public @Nullable String lift(String id) {
-        return id.matches("[0-9]{1,18}") && marking.lift(Long.parseLong(id))
+        return id.matches("[0-9]{1,18}") && goodsMarkService.lift(Long.parseLong(id))
                 ? shell.go("marks", "goods-mark.lifted", 0)
                 : shell.refuse(shell.say("goods-mark.gone"));
     }

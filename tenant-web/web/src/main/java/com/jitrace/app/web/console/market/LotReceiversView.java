@@ -1,8 +1,8 @@
 package com.jitrace.app.web.console.market;
 
 import com.jitrace.app.goods.arrival.LotReceiverQueries;
-import com.jitrace.app.web.console.layout.Here;
 import com.jitrace.app.web.console.layout.Navigation;
+import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -17,19 +17,19 @@ public class LotReceiversView {
 
     private final LotReceiverQueries lotReceiverQueries;
     private final Navigation navigation;
-    private final Here here;
+    private final PageAddress pageAddress;
 
     @Inject
-    LotReceiversView(LotReceiverQueries lotReceiverQueries, Navigation navigation, Here here) {
+    LotReceiversView(LotReceiverQueries lotReceiverQueries, Navigation navigation, PageAddress pageAddress) {
         this.lotReceiverQueries = lotReceiverQueries;
         this.navigation = navigation;
-        this.here = here;
+        this.pageAddress = pageAddress;
     }
 
     public List<LotReceiverQueries.LotShipment> shipments() {
         if (shipments == null) {
-            shipments = navigation.allows("alerts") && !here.text("of").isEmpty()
-                    ? lotReceiverQueries.of(here.text("of"))
+            shipments = navigation.allows("alerts") && !pageAddress.text("of").isEmpty()
+                    ? lotReceiverQueries.of(pageAddress.text("of"))
                     : List.of();
         }
         return shipments;
@@ -37,7 +37,7 @@ public class LotReceiversView {
 
     /** Links name a lot by its id. Only for a lot with shipments. */
     public String label() {
-        return lotReceiverQueries.label(here.text("of")).orElse(here.text("of"));
+        return lotReceiverQueries.label(pageAddress.text("of")).orElse(pageAddress.text("of"));
     }
 
     public boolean isCut() {

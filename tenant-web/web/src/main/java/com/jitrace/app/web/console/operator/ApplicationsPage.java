@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.operator;
 
-import com.jitrace.app.governance.Admission;
-import com.jitrace.app.governance.Application;
+import com.jitrace.app.governance.AdmissionService;
+import com.jitrace.app.governance.ApplicationDecisionService;
+import com.jitrace.app.governance.BrandApplication;
 import com.jitrace.app.governance.BrandRequest;
-import com.jitrace.app.governance.JudgingApplications;
-import com.jitrace.app.governance.Proposals;
+import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ApplicationsPage {
     private static final int DAYS_MAX = 3650;
-    private final JudgingApplications judging;
+    private final ApplicationDecisionService applicationDecisionService;
     private final Clock clock;
     private final Shell shell;
     private @Nullable List<Row> all;
@@ -30,12 +30,12 @@ public class ApplicationsPage {
     private boolean licenceSeen;
 
     @Inject
-    private Proposals proposals;
+    private ProposalService proposalService;
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    ApplicationsPage(JudgingApplications judging, Clock clock, Shell shell) {
-        this.judging = judging;
+    ApplicationsPage(ApplicationDecisionService applicationDecisionService, Clock clock, Shell shell) {
+        this.applicationDecisionService = applicationDecisionService;
         this.clock = clock;
         this.shell = shell;
     }
@@ -63,7 +63,7 @@ public class ApplicationsPage {
 
     public List<Row> all() {
         if (all == null) {
-            all = judging.all().stream().map(this::row).toList();
+            all = applicationDecisionService.all().stream().map(this::row).toList();
         }
         return all;
     }
@@ -72,7 +72,7 @@ public class ApplicationsPage {
         return all().stream().filter(row -> row.state().equals("OPEN")).toList();
     }
 
-    private Row row(Application a) {
+    private Row row(BrandApplication a) {
         String proof = a.provedAt() > 0
                 ? shell.say("applications.proved." + a.provedBy(), shell.minute(a.provedAt()))
                 : shell.say(a.checkedAt() > 0 ? "applications.not-proved" : "applications.not-checked");
@@ -89,12 +89,12 @@ public class ApplicationsPage {
                 a.state().name(),
                 proof,
                 a.provedAt() > 0,
-                a.state() == Application.State.PROPOSED ? signed(a.proposal()) : "",
+                a.state() == BrandApplication.State.PROPOSED ? signed(a.proposal()) : "",
                 shell.minute(a.createdAt()));
     }
 
     private String signed(String proposal) {
-        return proposals
+        return proposalService
                 .find(proposal)
                 .map(view -> shell.say(
                         "proposals.signed", view.signedBy().size(), view.needed(), String.join(", ", view.signedBy())))
@@ -102,7 +102,7 @@ public class ApplicationsPage {
     }
 
     public @Nullable String check(String id) {
-        Optional<Application> found = judging.check(id);
+        Optional<BrandApplication> found = applicationDecisionService.check(id);
         if (found.isEmpty()) {
             return shell.refuse(shell.say("applications.unknown"));
         }
@@ -117,18 +117,18 @@ public class ApplicationsPage {
         if (granted < 1 || granted > BrandRequest.CODES_MAX || days < 1 || days > DAYS_MAX) {
             return shell.refuse(shell.say("organisations.grant-bad", BrandRequest.CODES_MAX, DAYS_MAX));
         }
-        Proposals.Outcome outcome = judging.propose(
+        ProposalService.Outcome outcome = applicationDecisionService.propose(
                 chosen,
-                new Admission.Grant(
+                new AdmissionService.Grant(
                         granted, clock.millis() + Duration.ofDays(days).toMillis()),
                 licenceSeen);
-        return outcome instanceof Proposals.NotTaken not
+        return outcome instanceof ProposalService.NotTaken not
                 ? shell.refuse(shell.say(not.code()))
                 : shell.go("proposals", "proposals.made");
     }
 
     public @Nullable String decline(String id) {
-        return judging.decline(id)
+        return applicationDecisionService.decline(id)
                 ? shell.go("applications", "applications.declined")
                 : shell.refuse(shell.say("applications.not-open"));
     }

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.operator;
 
-import com.jitrace.app.governance.ChangingValidators;
-import com.jitrace.app.governance.Proposals;
-import com.jitrace.app.governance.ReportingEquivocation;
-import com.jitrace.app.sync.chainstatus.WatchingNetwork;
+import com.jitrace.app.governance.EquivocationReportService;
+import com.jitrace.app.governance.ProposalService;
+import com.jitrace.app.governance.ValidatorChangeService;
+import com.jitrace.app.sync.chainstatus.NetworkStatusService;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.chain.gateway.NetworkState;
 import jakarta.enterprise.context.RequestScoped;
@@ -22,18 +22,22 @@ public class NetworkPage {
     private static final long MILLIS_A_SECOND = 1_000;
     private static final long BYTES_A_MEBIBYTE = 1 << 20;
     private static final String NOTHING = "—";
-    private final WatchingNetwork watching;
-    private final ReportingEquivocation accusing;
-    private final ChangingValidators changing;
+    private final NetworkStatusService networkStatusService;
+    private final EquivocationReportService equivocationReportService;
+    private final ValidatorChangeService validatorChangeService;
     private final Shell shell;
     private @Nullable NetworkState seen;
     private String key = "";
 
     @Inject
-    NetworkPage(WatchingNetwork watching, ReportingEquivocation accusing, ChangingValidators changing, Shell shell) {
-        this.watching = watching;
-        this.accusing = accusing;
-        this.changing = changing;
+    NetworkPage(
+            NetworkStatusService networkStatusService,
+            EquivocationReportService equivocationReportService,
+            ValidatorChangeService validatorChangeService,
+            Shell shell) {
+        this.networkStatusService = networkStatusService;
+        this.equivocationReportService = equivocationReportService;
+        this.validatorChangeService = validatorChangeService;
         this.shell = shell;
     }
 
@@ -44,7 +48,7 @@ public class NetworkPage {
     /** The state of the network, read once for the whole page. */
     private NetworkState state() {
         if (seen == null) {
-            seen = watching.now();
+            seen = networkStatusService.now();
         }
         return seen;
     }
@@ -141,15 +145,15 @@ public class NetworkPage {
 
     /** Proposes the validator whose key was entered. */
     public @Nullable String add() {
-        return told(changing.add(key));
+        return told(validatorChangeService.add(key));
     }
 
     public @Nullable String remove(String name) {
-        return told(changing.remove(name));
+        return told(validatorChangeService.remove(name));
     }
 
-    private @Nullable String told(Proposals.Outcome outcome) {
-        return outcome instanceof Proposals.NotTaken not
+    private @Nullable String told(ProposalService.Outcome outcome) {
+        return outcome instanceof ProposalService.NotTaken not
                 ? shell.refuse(shell.say(not.code()))
                 : shell.go("proposals", "proposals.made");
     }
@@ -161,7 +165,7 @@ public class NetworkPage {
 
     /** Sends the evidence against a key to the chain. */
     public @Nullable String accuse(String vkey) {
-        return accusing.accuse(vkey).isPresent()
+        return equivocationReportService.accuse(vkey).isPresent()
                 ? shell.go("network", "network.accused")
                 : shell.refuse(shell.say("network.accused-already"));
     }

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.operator;
 
-import com.jitrace.app.governance.Licences;
-import com.jitrace.app.organisation.account.HelpingWithPasswords;
+import com.jitrace.app.governance.LicenceOverviewService;
+import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.organisation.tenancy.Organisations;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -18,21 +18,25 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class OrganisationsPage {
-    private final Organisations organisations;
+    private final OrganisationDirectory organisationDirectory;
     private final Shell shell;
-    private final Licences licences;
-    private final HelpingWithPasswords helping;
+    private final LicenceOverviewService licenceOverviewService;
+    private final PasswordResetService passwordResetService;
     private @Nullable List<Row> all;
     private String helped = "";
     private String link = "";
     private boolean pending;
 
     @Inject
-    OrganisationsPage(Organisations organisations, Shell shell, Licences licences, HelpingWithPasswords helping) {
-        this.organisations = organisations;
+    OrganisationsPage(
+            OrganisationDirectory organisationDirectory,
+            Shell shell,
+            LicenceOverviewService licenceOverviewService,
+            PasswordResetService passwordResetService) {
+        this.organisationDirectory = organisationDirectory;
         this.shell = shell;
-        this.licences = licences;
-        this.helping = helping;
+        this.licenceOverviewService = licenceOverviewService;
+        this.passwordResetService = passwordResetService;
     }
 
     /**
@@ -52,8 +56,8 @@ public class OrganisationsPage {
 
     public List<Row> all() {
         if (all == null) {
-            Map<String, String> alone = helping.lastAdministrators();
-            all = organisations.all().stream()
+            Map<String, String> alone = passwordResetService.lastAdministrators();
+            all = organisationDirectory.all().stream()
                     .map(one -> row(one, alone.getOrDefault(one.id().value(), "")))
                     .toList();
         }
@@ -61,10 +65,10 @@ public class OrganisationsPage {
     }
 
     private Row row(Organisation organisation, String alone) {
-        Licences.Sum sum = licences.of(organisation);
+        LicenceOverviewService.Sum sum = licenceOverviewService.of(organisation);
         return new Row(
                 organisation.id().value(),
-                organisations.hasEnded(organisation.id())
+                organisationDirectory.hasEnded(organisation.id())
                         ? shell.say("leaving.has-left", organisation.name())
                         : organisation.name(),
                 organisation.kind().name(),
@@ -80,14 +84,14 @@ public class OrganisationsPage {
         if (all().stream().noneMatch(one -> one.id().equals(id))) {
             return shell.refuse(shell.say("error.409.text"));
         }
-        HelpingWithPasswords.Help outcome = helping.helpLastAdministrator(new OrganisationId(id));
-        if (outcome instanceof HelpingWithPasswords.Link made) {
+        PasswordResetService.Help outcome = passwordResetService.helpLastAdministrator(new OrganisationId(id));
+        if (outcome instanceof PasswordResetService.Link made) {
             helped = made.login();
             pending = made.pending();
             link = shell.site() + "/console/password.xhtml?token=" + made.token();
             return null;
         }
-        return shell.refuse(shell.say(((HelpingWithPasswords.NoLink) outcome).code()));
+        return shell.refuse(shell.say(((PasswordResetService.NoLink) outcome).code()));
     }
 
     /** The sign-in name for which the password link was created. */
@@ -104,12 +108,12 @@ public class OrganisationsPage {
         return pending;
     }
 
-    public List<HelpingWithPasswords.PendingLink> toConfirm() {
-        return helping.toConfirm();
+    public List<PasswordResetService.PendingLink> toConfirm() {
+        return passwordResetService.toConfirm();
     }
 
     public @Nullable String confirmLink(String id) {
-        Optional<String> refusal = helping.confirm(id);
+        Optional<String> refusal = passwordResetService.confirm(id);
         return refusal.isPresent()
                 ? shell.refuse(shell.say(refusal.get()))
                 : shell.go("organisations", "password.link-confirmed");

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.operator;
 
-import com.jitrace.app.governance.ChangingValidators;
-import com.jitrace.app.governance.InvitingBrandAdministrators;
+import com.jitrace.app.governance.BrandAdminInvitationService;
 import com.jitrace.app.governance.Proposal;
-import com.jitrace.app.governance.Proposals;
+import com.jitrace.app.governance.ProposalService;
+import com.jitrace.app.governance.ValidatorChangeService;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class ProposalsPage {
-    private final Proposals proposals;
-    private final InvitingBrandAdministrators inviting;
+    private final ProposalService proposalService;
+    private final BrandAdminInvitationService brandAdminInvitationService;
     private final Shell shell;
     private @Nullable List<Row> all;
     private String chosen = "";
@@ -28,9 +28,10 @@ public class ProposalsPage {
     private String paper = "";
 
     @Inject
-    ProposalsPage(Proposals proposals, InvitingBrandAdministrators inviting, Shell shell) {
-        this.proposals = proposals;
-        this.inviting = inviting;
+    ProposalsPage(
+            ProposalService proposalService, BrandAdminInvitationService brandAdminInvitationService, Shell shell) {
+        this.proposalService = proposalService;
+        this.brandAdminInvitationService = brandAdminInvitationService;
         this.shell = shell;
     }
 
@@ -48,8 +49,8 @@ public class ProposalsPage {
 
     public List<Row> all() {
         if (all == null) {
-            Optional<String> signer = proposals.signer();
-            all = proposals.all().stream()
+            Optional<String> signer = proposalService.signer();
+            all = proposalService.all().stream()
                     .sorted(Comparator.comparing(view -> !isFirstOfAll(view)))
                     .map(view -> row(view, signer))
                     .toList();
@@ -58,7 +59,7 @@ public class ProposalsPage {
     }
 
     /** The operators' own party must be signed first, because nothing can be sent to the chain before it. */
-    private static boolean isFirstOfAll(Proposals.View view) {
+    private static boolean isFirstOfAll(ProposalService.View view) {
         return view.kind() == Proposal.Kind.OPERATOR && view.state() == Proposal.State.OPEN;
     }
 
@@ -66,11 +67,11 @@ public class ProposalsPage {
         return all().stream().filter(Row::open).toList();
     }
 
-    private Row row(Proposals.View view, Optional<String> signer) {
+    private Row row(ProposalService.View view, Optional<String> signer) {
         return new Row(
                 view.id(),
                 view.kind().name(),
-                shell.say(ChangingValidators.removes(view) ? "proposals.removal" : "proposals.kind." + view.kind()),
+                shell.say(ValidatorChangeService.removes(view) ? "proposals.removal" : "proposals.kind." + view.kind()),
                 view.about(),
                 view.state().name(),
                 shell.say(
@@ -81,35 +82,35 @@ public class ProposalsPage {
     }
 
     public List<String> operators() {
-        return proposals.operators();
+        return proposalService.operators();
     }
 
     public @Nullable String approve(String id) {
-        return told(proposals.approve(id));
+        return told(proposalService.approve(id));
     }
 
     public @Nullable String approveOffline() {
-        return told(proposals.approveOffline(chosen, operator, signatures));
+        return told(proposalService.approveOffline(chosen, operator, signatures));
     }
 
     public @Nullable String decline(String id) {
-        return told(proposals.decline(id));
+        return told(proposalService.decline(id));
     }
 
     /** Shows the text for signing offline. */
     public @Nullable String show(String id) {
-        paper = proposals.toSign(id).orElse("");
+        paper = proposalService.toSign(id).orElse("");
         return null;
     }
 
     public @Nullable String inviteAgain(String id) {
-        Optional<String> token = inviting.inviteAgain(id);
+        Optional<String> token = brandAdminInvitationService.inviteAgain(id);
         link = token.map(this::address).orElse("");
         return token.isPresent() ? null : shell.refuse(shell.say("proposals.nobody-to-invite"));
     }
 
-    private @Nullable String told(Proposals.Outcome outcome) {
-        if (outcome instanceof Proposals.Stands stands) {
+    private @Nullable String told(ProposalService.Outcome outcome) {
+        if (outcome instanceof ProposalService.Stands stands) {
             all = null;
             link = stands.invitation().map(this::address).orElse("");
             String state = "proposals.now." + stands.proposal().state().name();
@@ -117,7 +118,7 @@ public class ProposalsPage {
                     ? shell.go("proposals", state, stands.proposal().about())
                     : null;
         }
-        return shell.refuse(shell.say(((Proposals.NotTaken) outcome).code()));
+        return shell.refuse(shell.say(((ProposalService.NotTaken) outcome).code()));
     }
 
     private String address(String token) {

@@ -2,10 +2,10 @@ package com.jitrace.app.web.console.operator;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.sync.chainstatus.WatchingNetwork;
+import com.jitrace.app.sync.chainstatus.NetworkStatusService;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
-import com.jitrace.app.web.console.layout.WorkWaiting;
+import com.jitrace.app.web.console.layout.TodoSource;
 import com.jitrace.chain.gateway.LeaderFault;
 import com.jitrace.chain.gateway.NetworkState;
 import jakarta.enterprise.context.RequestScoped;
@@ -18,23 +18,23 @@ import java.util.List;
 /** Tells operators which leading validators the others have put out: on the page Network, and for a week on the home page. */
 @Named
 @RequestScoped
-public class ShunnedLeaderNotes implements WorkWaiting {
+public class ShunnedLeaderNotes implements TodoSource {
     private static final Duration ON_HOME_PAGE = Duration.ofDays(7);
 
-    private final WatchingNetwork network;
+    private final NetworkStatusService networkStatusService;
     private final Shell shell;
     private final Clock clock;
 
     @Inject
-    ShunnedLeaderNotes(WatchingNetwork network, Shell shell, Clock clock) {
-        this.network = network;
+    ShunnedLeaderNotes(NetworkStatusService networkStatusService, Shell shell, Clock clock) {
+        this.networkStatusService = networkStatusService;
         this.shell = shell;
         this.clock = clock;
     }
 
     /** The newest first. */
     public List<String> all() {
-        return network.now().shunned().stream().map(this::sentence).toList();
+        return networkStatusService.now().shunned().stream().map(this::sentence).toList();
     }
 
     @Override
@@ -42,7 +42,7 @@ public class ShunnedLeaderNotes implements WorkWaiting {
         if (!who.has(Role.OPERATOR)) {
             return List.of();
         }
-        return network.now().shunned().stream()
+        return networkStatusService.now().shunned().stream()
                 .filter(leader -> clock.millis() - leader.time() < ON_HOME_PAGE.toMillis())
                 .map(leader -> new Todo(
                         sentence(leader),

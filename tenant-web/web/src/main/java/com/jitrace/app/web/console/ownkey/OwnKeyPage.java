@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.ownkey;
 
-import com.jitrace.app.governance.ownkey.ChangingOwnKey;
+import com.jitrace.app.governance.ownkey.OwnKeyService;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.chain.entry.OwnKey;
 import jakarta.enterprise.context.RequestScoped;
@@ -17,24 +17,24 @@ import org.jspecify.annotations.Nullable;
 public class OwnKeyPage {
     private @Nullable OwnKey key;
 
-    private final ChangingOwnKey changing;
+    private final OwnKeyService ownKeyService;
     private final Shell shell;
 
     @Inject
-    OwnKeyPage(ChangingOwnKey changing, Shell shell) {
-        this.changing = changing;
+    OwnKeyPage(OwnKeyService ownKeyService, Shell shell) {
+        this.ownKeyService = ownKeyService;
         this.shell = shell;
     }
 
     private OwnKey key() {
         if (key == null) {
-            key = changing.current();
+            key = ownKeyService.current();
         }
         return key;
     }
 
     public String brand() {
-        return changing.brandParty();
+        return ownKeyService.brandParty();
     }
 
     public String publicKey() {
@@ -53,33 +53,33 @@ public class OwnKeyPage {
     public String words() {
         Map<String, String> words = new HashMap<>(shell.text().startingWith("ownkey.script."));
         words.putAll(shell.text().startingWith("may."));
-        return SigningForm.json(words);
+        return SigningBean.json(words);
     }
 
     public @Nullable String use() {
-        return tell(publicKey().isEmpty() ? "ownkey.sent" : "ownkey.sign-now", changing.use(offered()));
+        return tell(publicKey().isEmpty() ? "ownkey.sent" : "ownkey.sign-now", ownKeyService.use(offered()));
     }
 
     public @Nullable String reportLost() {
-        return tell("ownkey.sent", changing.reportLost(Optional.of(offered())));
+        return tell("ownkey.sent", ownKeyService.reportLost(Optional.of(offered())));
     }
 
     public @Nullable String giveUp() {
-        return tell("ownkey.sign-now", changing.giveUp());
+        return tell("ownkey.sign-now", ownKeyService.giveUp());
     }
 
     public @Nullable String veto() {
-        return tell("ownkey.sign-now", changing.veto());
+        return tell("ownkey.sign-now", ownKeyService.veto());
     }
 
-    private ChangingOwnKey.OfferedKey offered() {
-        return new ChangingOwnKey.OfferedKey(shell.parameter("publicKey"), shell.parameter("proof"));
+    private OwnKeyService.OfferedKey offered() {
+        return new OwnKeyService.OfferedKey(shell.parameter("publicKey"), shell.parameter("proof"));
     }
 
-    private @Nullable String tell(String done, ChangingOwnKey.Outcome outcome) {
+    private @Nullable String tell(String done, OwnKeyService.Outcome outcome) {
         return switch (outcome) {
-            case ChangingOwnKey.Accepted accepted -> shell.go("ownkey", done);
-            case ChangingOwnKey.NotChanged not -> shell.refuse(not.fault().in(shell.text()));
+            case OwnKeyService.Accepted accepted -> shell.go("ownkey", done);
+            case OwnKeyService.NotChanged not -> shell.refuse(not.fault().in(shell.text()));
         };
     }
 }

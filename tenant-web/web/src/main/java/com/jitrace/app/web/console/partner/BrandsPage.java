@@ -1,13 +1,13 @@
 package com.jitrace.app.web.console.partner;
 
-import com.jitrace.app.governance.tier.WorkingForBrands;
+import com.jitrace.app.governance.tier.PartnershipOfferService;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.layout.Todo;
-import com.jitrace.app.web.console.layout.WorkWaiting;
+import com.jitrace.app.web.console.layout.TodoSource;
 import com.jitrace.app.web.security.PageAccess;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -18,34 +18,38 @@ import org.jspecify.annotations.Nullable;
 /** The brands for which the organisation works: their offers, and leaving one. */
 @Named
 @RequestScoped
-public class BrandsPage implements WorkWaiting {
+public class BrandsPage implements TodoSource {
     private String typed = "";
-    private @Nullable List<WorkingForBrands.Partnership> all;
+    private @Nullable List<PartnershipOfferService.Partnership> all;
     private @Nullable Boolean leading;
 
-    private final WorkingForBrands working;
-    private final Team team;
-    private final Here here;
+    private final PartnershipOfferService partnershipOfferService;
+    private final TeamService teamService;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    BrandsPage(WorkingForBrands working, Team team, Here here, Shell shell) {
-        this.working = working;
-        this.team = team;
-        this.here = here;
+    BrandsPage(
+            PartnershipOfferService partnershipOfferService,
+            TeamService teamService,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.partnershipOfferService = partnershipOfferService;
+        this.teamService = teamService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
-    public List<WorkingForBrands.Partnership> all() {
+    public List<PartnershipOfferService.Partnership> all() {
         if (all == null) {
-            all = working.all();
+            all = partnershipOfferService.all();
         }
         return all;
     }
 
     public boolean isLeading() {
         if (leading == null) {
-            leading = team.mayLead();
+            leading = teamService.mayLead();
         }
         return leading;
     }
@@ -53,19 +57,19 @@ public class BrandsPage implements WorkWaiting {
     /** The name of the brand in the address, or "". */
     public String chosen() {
         return all().stream()
-                .filter(one -> one.party().equals(here.text("partner")))
-                .map(WorkingForBrands.Partnership::brand)
+                .filter(one -> one.party().equals(pageAddress.text("partner")))
+                .map(PartnershipOfferService.Partnership::brand)
                 .findFirst()
                 .orElse("");
     }
 
     public @Nullable String accept(String party) {
-        return tell(working.accept(party), "partnership.accepted");
+        return tell(partnershipOfferService.accept(party), "partnership.accepted");
     }
 
     public @Nullable String leave() {
         return chosen().equalsIgnoreCase(typed.strip())
-                ? tell(working.leave(here.text("partner")), "partnership.left")
+                ? tell(partnershipOfferService.leave(pageAddress.text("partner")), "partnership.left")
                 : shell.refuseAt("typed", shell.say("partnership.not-confirmed"));
     }
 

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.governance.tier.Preset;
+import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerEntry;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.web.console.input.ChoiceSource;
 import com.jitrace.app.web.console.insight.ProductList;
 import com.jitrace.app.web.console.layout.Shell;
@@ -38,15 +38,15 @@ public class PartnerChoices {
             "observe",
             "authorise");
 
-    private final Partners partners;
+    private final PartnerLookup partnerLookup;
     private final ProductList catalogue;
     private final CurrentUser user;
     private final Shell shell;
     private @Nullable PartnerDirectory directory;
 
     @Inject
-    PartnerChoices(Partners partners, ProductList catalogue, CurrentUser user, Shell shell) {
-        this.partners = partners;
+    PartnerChoices(PartnerLookup partnerLookup, ProductList catalogue, CurrentUser user, Shell shell) {
+        this.partnerLookup = partnerLookup;
         this.catalogue = catalogue;
         this.user = user;
         this.shell = shell;
@@ -56,7 +56,7 @@ public class PartnerChoices {
 
     private PartnerDirectory directory() {
         if (directory == null) {
-            directory = partners.directory(user.required().organisation());
+            directory = partnerLookup.directory(user.required().organisation());
         }
         return directory;
     }
@@ -90,7 +90,7 @@ public class PartnerChoices {
     }
 
     public List<Choice> presets() {
-        return Stream.of(Preset.values())
+        return Stream.of(AuthorisationPreset.values())
                 .map(one -> new Choice(one.toString(), shell.say("tiers.kind." + one)))
                 .toList();
     }

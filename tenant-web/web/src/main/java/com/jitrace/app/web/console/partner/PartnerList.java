@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.partner;
 
-import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
-import com.jitrace.app.web.console.insight.Phrases;
+import com.jitrace.app.web.console.insight.DisplayTexts;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -16,16 +16,19 @@ import java.util.Map;
 @Named
 @RequestScoped
 public class PartnerList {
-    private final Authorising authorising;
+    private final AuthorisationService authorisationService;
     private final ProductListQueries productListQueries;
-    private final Phrases phrases;
+    private final DisplayTexts displayTexts;
     private final Map<String, List<Row>> byParty = new HashMap<>();
 
     @Inject
-    PartnerList(Authorising authorising, ProductListQueries productListQueries, Phrases phrases) {
-        this.authorising = authorising;
+    PartnerList(
+            AuthorisationService authorisationService,
+            ProductListQueries productListQueries,
+            DisplayTexts displayTexts) {
+        this.authorisationService = authorisationService;
         this.productListQueries = productListQueries;
-        this.phrases = phrases;
+        this.displayTexts = displayTexts;
     }
 
     /**
@@ -37,7 +40,7 @@ public class PartnerList {
 
     public List<Row> of(String party) {
         return byParty.computeIfAbsent(
-                party, first -> rows(party.isEmpty() ? authorising.all() : authorising.of(party)));
+                party, first -> rows(party.isEmpty() ? authorisationService.all() : authorisationService.of(party)));
     }
 
     private List<Row> rows(List<CertifiedAuthorisation> given) {
@@ -64,12 +67,12 @@ public class PartnerList {
         return new Row(
                 auth.id(),
                 auth.toParty(),
-                phrases.party(auth.toParty()),
-                phrases.allowed(
+                displayTexts.party(auth.toParty()),
+                displayTexts.allowed(
                         auth,
                         auth.products().stream()
                                 .map(id -> goods.getOrDefault(id, id))
                                 .toList()),
-                phrases.state(auth));
+                displayTexts.state(auth));
     }
 }

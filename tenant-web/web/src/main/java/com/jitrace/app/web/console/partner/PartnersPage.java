@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.partner;
 
-import com.jitrace.app.consumer.service.AppointingWorkshops;
-import com.jitrace.app.governance.Authorising;
+import com.jitrace.app.consumer.service.WorkshopService;
+import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.governance.territory.TypedTerritory;
-import com.jitrace.app.governance.tier.Preset;
+import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.chain.entry.Act;
 import jakarta.annotation.PostConstruct;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public class PartnersPage {
     private static final int DAYS_MAX = 3650;
 
-    private final Authorising authorising;
+    private final AuthorisationService authorisationService;
     private final Shell shell;
     private final Clock clock;
     private final PartnerChoices choices;
@@ -41,13 +41,17 @@ public class PartnersPage {
     private String preset = "";
     private String from = "";
     private int days = 365;
-    private final AppointingWorkshops workshops;
+    private final WorkshopService workshopService;
 
     @Inject
     PartnersPage(
-            Authorising authorising, Shell shell, Clock clock, PartnerChoices choices, AppointingWorkshops workshops) {
-        this.workshops = workshops;
-        this.authorising = authorising;
+            AuthorisationService authorisationService,
+            Shell shell,
+            Clock clock,
+            PartnerChoices choices,
+            WorkshopService workshopService) {
+        this.workshopService = workshopService;
+        this.authorisationService = authorisationService;
         this.shell = shell;
         this.clock = clock;
         this.choices = choices;
@@ -64,7 +68,7 @@ public class PartnersPage {
             return shell.refuseAt("regions", where.faults().getFirst().in(shell.text()));
         }
         Set<String> allowed = new HashSet<>(acts);
-        Preset.named(preset).ifPresent(chosen -> allowed.addAll(chosen.acts()));
+        AuthorisationPreset.named(preset).ifPresent(chosen -> allowed.addAll(chosen.acts()));
         Optional<Long> begin = begin();
         boolean known = !choices.label(partner).isEmpty();
         boolean goods = choices.productChoices().stream()
@@ -83,9 +87,9 @@ public class PartnersPage {
                 || begin.isEmpty()) {
             return shell.refuseAt(known ? "" : "partner", shell.say("partners.incomplete"));
         }
-        authorising.authorise(
+        authorisationService.authorise(
                 partner,
-                new Authorising.Scope(
+                new AuthorisationService.Scope(
                         allowed.stream()
                                 .map(act -> Act.valueOf(act.toUpperCase(Locale.ROOT)))
                                 .collect(Collectors.toSet()),
@@ -93,8 +97,8 @@ public class PartnersPage {
                         where.areas().isEmpty() ? Set.of("*") : where.areas(),
                         begin.get(),
                         begin.get() + Duration.ofDays(days).toMillis()));
-        if (preset.equals(Preset.WORKSHOP.name())) {
-            workshops.appoint(partner);
+        if (preset.equals(AuthorisationPreset.WORKSHOP.name())) {
+            workshopService.appoint(partner);
         }
         return shell.go("partners?partner=" + partner, "partners.authorised");
     }

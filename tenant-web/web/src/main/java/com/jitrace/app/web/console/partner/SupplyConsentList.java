@@ -2,7 +2,7 @@ package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.supply.consent.SupplyConsent;
 import com.jitrace.app.supply.consent.SupplyConsentService;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class SupplyConsentList {
     private final SupplyConsentService consents;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private @Nullable List<SupplyConsentService.ListedConsent> rows;
 
     @Inject
-    SupplyConsentList(SupplyConsentService consents, Here here, Shell shell) {
+    SupplyConsentList(SupplyConsentService consents, PageAddress pageAddress, Shell shell) {
         this.consents = consents;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -68,13 +68,13 @@ public class SupplyConsentList {
 
     public @Nullable String endSupply(String id) {
         return consents.end(id)
-                ? shell.go(here.again(), "supply-consent.ended")
+                ? shell.go(pageAddress.again(), "supply-consent.ended")
                 : shell.refuse(shell.say("supply-consent.unknown"));
     }
 
     private @Nullable String tell(SupplyConsentService.Outcome outcome) {
         return switch (outcome) {
-            case SupplyConsentService.Asked asked -> shell.go(here.again(), "code-access.asked");
+            case SupplyConsentService.Asked asked -> shell.go(pageAddress.again(), "code-access.asked");
             case SupplyConsentService.NotAsked not -> shell.refuse(shell.say(not.code()));
             case SupplyConsentService.Unknown unknown -> shell.refuse(shell.say("supply-consent.unknown"));
         };

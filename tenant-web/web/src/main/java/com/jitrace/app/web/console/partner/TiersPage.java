@@ -1,15 +1,15 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.geo.TypedAreas;
-import com.jitrace.app.governance.tier.ListingTiers;
+import com.jitrace.app.governance.tier.PartnerTreeService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerDetails;
-import com.jitrace.app.web.console.insight.Phrases;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
-import com.jitrace.app.web.console.list.Trees;
+import com.jitrace.app.web.console.list.TreeModelFactory;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -23,41 +23,46 @@ import org.primefaces.model.TreeNode;
 @Named
 @RequestScoped
 public class TiersPage {
-    private final ListingTiers tiers;
-    private final Phrases phrases;
-    private final Here here;
+    private final PartnerTreeService partnerTreeService;
+    private final DisplayTexts displayTexts;
+    private final PageAddress pageAddress;
     private final Shell shell;
-    private @Nullable List<ListingTiers.TierRow> opened;
-    private @Nullable TreeNode<ListingTiers.TierRow> tree;
+    private @Nullable List<PartnerTreeService.TierRow> opened;
+    private @Nullable TreeNode<PartnerTreeService.TierRow> tree;
     private final CurrentUser user;
 
     @Inject
-    TiersPage(ListingTiers tiers, Phrases phrases, Here here, Shell shell, CurrentUser user) {
+    TiersPage(
+            PartnerTreeService partnerTreeService,
+            DisplayTexts displayTexts,
+            PageAddress pageAddress,
+            Shell shell,
+            CurrentUser user) {
         this.user = user;
-        this.tiers = tiers;
-        this.phrases = phrases;
-        this.here = here;
+        this.partnerTreeService = partnerTreeService;
+        this.displayTexts = displayTexts;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
-    public RowSource<ListingTiers.TierRow> rows() {
-        return tiers::page;
+    public RowSource<PartnerTreeService.TierRow> rows() {
+        return partnerTreeService::page;
     }
 
     /** The partners that have partners of their own, with those. */
-    public TreeNode<ListingTiers.TierRow> tree() {
+    public TreeNode<PartnerTreeService.TierRow> tree() {
         if (tree == null) {
-            tree = Trees.of(tiers.inTiers(), ListingTiers.TierRow::level);
+            tree = TreeModelFactory.of(partnerTreeService.inTiers(), PartnerTreeService.TierRow::level);
         }
         return tree;
     }
 
     /** Where it stands in the tree, in words. */
-    public String position(ListingTiers.TierRow row) {
+    public String position(PartnerTreeService.TierRow row) {
         return Stream.of(
                         row.brand().equals(shell.organisation()) ? "" : shell.say("tiers.for", row.brand()),
                         row.parentName().isEmpty() ? "" : shell.say("tiers.below", row.parentName()),
-                        row.receipts() == ListingTiers.Receipts.RECORDED
+                        row.receipts() == PartnerTreeService.Receipts.RECORDED
                                 ? ""
                                 : shell.say("tiers.receipts." + row.receipts()),
                         row.admitsOthers() ? shell.say("tiers.admits-short") : "")
@@ -66,7 +71,7 @@ public class TiersPage {
     }
 
     /** What the brand has noted about it, in one line. */
-    public String details(ListingTiers.TierRow row) {
+    public String details(PartnerTreeService.TierRow row) {
         PartnerDetails noted = row.details();
         return Stream.of(
                         noted.number(),
@@ -78,20 +83,21 @@ public class TiersPage {
                 .collect(Collectors.joining(" · "));
     }
 
-    public String regions(ListingTiers.TierRow row) {
+    public String regions(PartnerTreeService.TierRow row) {
         return row.territory().contains("*")
                 ? shell.say("partners.everywhere")
-                : phrases.some(row.territory().stream().map(phrases::region).toList());
+                : displayTexts.some(
+                        row.territory().stream().map(displayTexts::region).toList());
     }
 
     /** All its places, as the import reads them back. */
-    public String area(ListingTiers.TierRow row) {
+    public String area(PartnerTreeService.TierRow row) {
         return TypedAreas.write(row.territory(), shell.text().language());
     }
 
     /** Whether anybody can read a question to this partner. */
     public boolean hasJoined(String party) {
-        return tiers.hasJoined(party);
+        return partnerTreeService.hasJoined(party);
     }
 
     public boolean isBrand() {
@@ -99,11 +105,11 @@ public class TiersPage {
     }
 
     /** The partner in the address, if it is one of the brand's own. */
-    public List<ListingTiers.TierRow> opened() {
+    public List<PartnerTreeService.TierRow> opened() {
         if (opened == null) {
-            opened = tiers.branch(here.text("partner")).stream()
+            opened = partnerTreeService.branch(pageAddress.text("partner")).stream()
                     .limit(1)
-                    .filter(ListingTiers.TierRow::ofOwnBrand)
+                    .filter(PartnerTreeService.TierRow::ofOwnBrand)
                     .toList();
         }
         return opened;

@@ -4,15 +4,15 @@ import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.extension.PackField;
 import com.jitrace.app.passport.format.PassportChange;
 import com.jitrace.app.passport.format.PassportFile;
-import com.jitrace.app.passport.reading.ListingPassports;
 import com.jitrace.app.passport.reading.OwnPassport;
-import com.jitrace.app.passport.subject.Granularity;
+import com.jitrace.app.passport.reading.PassportListService;
+import com.jitrace.app.passport.subject.PassportGranularity;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.passport.version.Passport;
-import com.jitrace.app.passport.writing.PassportOutcome;
-import com.jitrace.app.passport.writing.WritingPassports;
+import com.jitrace.app.passport.writing.PassportResult;
+import com.jitrace.app.passport.writing.PassportService;
 import com.jitrace.app.web.console.form.ListMessages;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.spi.PassportField;
 import com.jitrace.spi.PassportType;
@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class PassportEditor {
-    private final ListingPassports listing;
-    private final WritingPassports writing;
+    private final PassportListService passportListService;
+    private final PassportService passportService;
     private final ListMessages messages;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private Optional<OwnPassport> found = Optional.empty();
     private List<InputChapter> chapters = List.of();
@@ -43,19 +43,24 @@ public class PassportEditor {
     public record InputChapter(String title, List<PassportInput> inputs) {}
 
     @Inject
-    PassportEditor(ListingPassports listing, WritingPassports writing, ListMessages messages, Here here, Shell shell) {
-        this.listing = listing;
-        this.writing = writing;
+    PassportEditor(
+            PassportListService passportListService,
+            PassportService passportService,
+            ListMessages messages,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.passportListService = passportListService;
+        this.passportService = passportService;
         this.messages = messages;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     @PostConstruct
     void begin() {
-        found = asked().isEmpty() || listing.authors().isEmpty()
+        found = asked().isEmpty() || passportListService.authors().isEmpty()
                 ? Optional.empty()
-                : listing.find(asked(), here.text("kind"));
+                : passportListService.find(asked(), pageAddress.text("kind"));
         chapters = found.filter(own -> !own.archived())
                 .flatMap(OwnPassport::declared)
                 .map(declared -> declared.type().chapters().stream()
@@ -68,13 +73,13 @@ public class PassportEditor {
     /** The identifier of the address, or that of the form which chooses a subject; or "". */
     public String asked() {
         return Stream.of(
-                        here.text("of"),
-                        here.text("code").isEmpty()
+                        pageAddress.text("of"),
+                        pageAddress.text("code").isEmpty()
                                 ? ""
-                                : PassportFile.subjectOf(here.text("id"), "", here.text("code")),
-                        ProductIdentifier.of(here.text("id"), here.text("batch"), "")
+                                : PassportFile.subjectOf(pageAddress.text("id"), "", pageAddress.text("code")),
+                        ProductIdentifier.of(pageAddress.text("id"), pageAddress.text("batch"), "")
                                 .map(ProductIdentifier::path)
-                                .orElse(here.text("id")))
+                                .orElse(pageAddress.text("id")))
                 .filter(one -> !one.isEmpty())
                 .findFirst()
                 .orElse("");
@@ -89,7 +94,7 @@ public class PassportEditor {
         List<PassportInput> inputs = new ArrayList<>();
         for (PassportField field : chapter.fields()) {
             if (passport.author().writes(field.id())
-                    && (!field.perItem() || passport.subject().granularity() == Granularity.ITEM)) {
+                    && (!field.perItem() || passport.subject().granularity() == PassportGranularity.ITEM)) {
                 PackField worded = declared.worded(field);
                 String hint = Stream.of(
                                 missing.contains(field) ? shell.say("passports.required") : "",
@@ -174,22 +179,22 @@ public class PassportEditor {
     }
 
     public @Nullable String saveDraft() {
-        return tell(writing.draft(
+        return tell(passportService.draft(
                 pack(), PassportChange.of(asked(), changed()), shell.text().language()));
     }
 
     public @Nullable String discardDraft() {
-        return writing.draft(
+        return passportService.draft(
                                 pack(),
                                 PassportChange.of(asked(), Map.of()),
                                 shell.text().language())
-                        instanceof PassportOutcome.NotWritten not
+                        instanceof PassportResult.NotWritten not
                 ? messages.refuse(not.faults())
                 : shell.go("passports", "draft.discarded");
     }
 
     private @Nullable String write(Optional<Boolean> archived) {
-        return tell(writing.publish(
+        return tell(passportService.publish(
                 pack(),
                 new PassportChange(0, asked(), changed(), archived),
                 shell.text().language()));
@@ -208,15 +213,15 @@ public class PassportEditor {
                 .orElse("");
     }
 
-    private @Nullable String tell(PassportOutcome outcome) {
+    private @Nullable String tell(PassportResult outcome) {
         return switch (outcome) {
-            case PassportOutcome.NotWritten not -> messages.refuse(not.faults());
-            case PassportOutcome.Written written ->
+            case PassportResult.NotWritten not -> messages.refuse(not.faults());
+            case PassportResult.Written written ->
                 shell.go("passports", written.versions() == 0 ? "passports.unchanged" : "passports.saved");
-            case PassportOutcome.Drafted drafted
+            case PassportResult.Drafted drafted
             when drafted.problems().isEmpty() ->
-                shell.go(here.again(), changed().isEmpty() ? "passports.unchanged" : "passports.draft-saved");
-            case PassportOutcome.Drafted drafted -> {
+                shell.go(pageAddress.again(), changed().isEmpty() ? "passports.unchanged" : "passports.draft-saved");
+            case PassportResult.Drafted drafted -> {
                 begin();
                 shell.refuse(shell.say("passports.draft-problems"));
                 yield messages.refuse(drafted.problems());

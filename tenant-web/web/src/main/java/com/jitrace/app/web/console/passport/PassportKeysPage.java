@@ -3,10 +3,10 @@ package com.jitrace.app.web.console.passport;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.grantor.Grantor;
-import com.jitrace.app.passport.grant.GrantingPassportAccess;
 import com.jitrace.app.passport.grant.PassportGrant;
+import com.jitrace.app.passport.grant.PassportGrantService;
 import com.jitrace.app.web.console.form.ListMessages;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class PassportKeysPage {
-    private final GrantingPassportAccess granting;
+    private final PassportGrantService passportGrantService;
     private final ListMessages messages;
     private final CurrentUser user;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private String holder = "";
     private String audience = "";
@@ -34,11 +34,16 @@ public class PassportKeysPage {
     private @Nullable List<PassportGrant> grants;
 
     @Inject
-    PassportKeysPage(GrantingPassportAccess granting, ListMessages messages, CurrentUser user, Here here, Shell shell) {
-        this.granting = granting;
+    PassportKeysPage(
+            PassportGrantService passportGrantService,
+            ListMessages messages,
+            CurrentUser user,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.passportGrantService = passportGrantService;
         this.messages = messages;
         this.user = user;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -48,7 +53,7 @@ public class PassportKeysPage {
 
     public List<PassportGrant> grants() {
         if (grants == null) {
-            grants = granting.list(here.text("q"), 0);
+            grants = passportGrantService.list(pageAddress.text("q"), 0);
         }
         return grants;
     }
@@ -63,10 +68,10 @@ public class PassportKeysPage {
     }
 
     public @Nullable String grant() {
-        return switch (granting.grant(
+        return switch (passportGrantService.grant(
                 holder, audience, subject, days.matches("[0-9]{1,9}") ? Integer.parseInt(days) : 0)) {
-            case GrantingPassportAccess.NotGranted not -> messages.refuse(not.faults());
-            case GrantingPassportAccess.Granted granted -> {
+            case PassportGrantService.NotGranted not -> messages.refuse(not.faults());
+            case PassportGrantService.Granted granted -> {
                 key = granted.key();
                 grants = null;
                 yield null;
@@ -75,16 +80,18 @@ public class PassportKeysPage {
     }
 
     public boolean isSuspended(PassportGrant grant) {
-        return suspended.computeIfAbsent(grant.getGrantor(), grantor -> granting.isSuspended(grant));
+        return suspended.computeIfAbsent(grant.getGrantor(), grantor -> passportGrantService.isSuspended(grant));
     }
 
     public String confirm(String id) {
         return shell.go(
-                "passportkeys", granting.confirm(id) ? "passports.grant-confirmed" : "passports.revoked-already");
+                "passportkeys",
+                passportGrantService.confirm(id) ? "passports.grant-confirmed" : "passports.revoked-already");
     }
 
     public String revoke(String id) {
-        return shell.go("passportkeys", granting.revoke(id) ? "passports.revoked" : "passports.revoked-already");
+        return shell.go(
+                "passportkeys", passportGrantService.revoke(id) ? "passports.revoked" : "passports.revoked-already");
     }
 
     public String getHolder() {

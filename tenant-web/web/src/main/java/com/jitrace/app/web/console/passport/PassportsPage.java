@@ -2,9 +2,9 @@ package com.jitrace.app.web.console.passport;
 
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.passport.author.PassportAuthor;
-import com.jitrace.app.passport.reading.ListingPassports;
+import com.jitrace.app.passport.reading.PassportListService;
 import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -20,26 +20,26 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class PassportsPage {
-    private final ListingPassports listing;
-    private final Here here;
+    private final PassportListService passportListService;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private @Nullable List<PassportAuthor> authors;
-    private @Nullable List<ListingPassports.PassportRow> drafts;
+    private @Nullable List<PassportListService.PassportRow> drafts;
     private final TraceNames names;
 
     @Inject
-    PassportsPage(ListingPassports listing, Here here, Shell shell, TraceNames names) {
+    PassportsPage(PassportListService passportListService, PageAddress pageAddress, Shell shell, TraceNames names) {
         this.names = names;
-        this.listing = listing;
-        this.here = here;
+        this.passportListService = passportListService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     public RowSource<PassportLine> rows() {
-        return query -> listing.page(query).load(this::lines);
+        return query -> passportListService.page(query).load(this::lines);
     }
 
-    public String about(ListingPassports.PassportRow row) {
+    public String about(PassportListService.PassportRow row) {
         return shell.say("passports.granularity." + row.granularity().id()) + " "
                 + switch (row.granularity()) {
                     case MODEL -> row.gtin();
@@ -48,19 +48,19 @@ public class PassportsPage {
                 };
     }
 
-    public String state(ListingPassports.PassportRow row) {
+    public String state(PassportListService.PassportRow row) {
         return shell.say(
                 "passports.state." + (row.archived() && row.state().equals("FINAL") ? "ARCHIVED" : row.state()));
     }
 
-    public String address(ListingPassports.PassportRow row) {
+    public String address(PassportListService.PassportRow row) {
         return "/console/passport.xhtml?of="
-                + here.encoded(listing.identifier(row).path());
+                + pageAddress.encoded(passportListService.identifier(row).path());
     }
 
     private Stream<PassportAuthor> authors() {
         if (authors == null) {
-            authors = listing.authors();
+            authors = passportListService.authors();
         }
         return authors.stream();
     }
@@ -83,17 +83,17 @@ public class PassportsPage {
                 .toList();
     }
 
-    public List<ListingPassports.PassportRow> drafts() {
+    public List<PassportListService.PassportRow> drafts() {
         if (drafts == null) {
-            drafts = listing.drafts(0, ListQuery.PAGE_ROWS_MAX);
+            drafts = passportListService.drafts(0, ListQuery.PAGE_ROWS_MAX);
         }
         return drafts;
     }
 
-    public record PassportLine(ListingPassports.PassportRow passport, String completeness) {}
+    public record PassportLine(PassportListService.PassportRow passport, String completeness) {}
 
-    private List<PassportLine> lines(List<ListingPassports.PassportRow> rows) {
-        Map<String, Integer> missing = listing.missing(rows);
+    private List<PassportLine> lines(List<PassportListService.PassportRow> rows) {
+        Map<String, Integer> missing = passportListService.missing(rows);
         return rows.stream()
                 .map(row -> new PassportLine(
                         row,
@@ -103,7 +103,7 @@ public class PassportsPage {
                 .toList();
     }
 
-    public String author(ListingPassports.PassportRow row) {
+    public String author(PassportListService.PassportRow row) {
         return names.party(row.writtenBy());
     }
 }

@@ -2,9 +2,9 @@ package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.quality.QualityClaimService;
 import com.jitrace.app.supply.quality.QualityNotice;
-import com.jitrace.app.supply.quality.ReadingNotices;
-import com.jitrace.app.supply.quality.SendingClaims;
+import com.jitrace.app.supply.quality.QualityNoticeViewService;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -19,17 +19,22 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class QualityNoticeList {
-    private final ReadingNotices reading;
-    private final SendingClaims claims;
+    private final QualityNoticeViewService qualityNoticeViewService;
+    private final QualityClaimService qualityClaimService;
     private final TraceNames names;
     private final CurrentUser user;
     private final Shell shell;
     private @Nullable List<Row> rows;
 
     @Inject
-    QualityNoticeList(ReadingNotices reading, SendingClaims claims, TraceNames names, CurrentUser user, Shell shell) {
-        this.reading = reading;
-        this.claims = claims;
+    QualityNoticeList(
+            QualityNoticeViewService qualityNoticeViewService,
+            QualityClaimService qualityClaimService,
+            TraceNames names,
+            CurrentUser user,
+            Shell shell) {
+        this.qualityNoticeViewService = qualityNoticeViewService;
+        this.qualityClaimService = qualityClaimService;
         this.names = names;
         this.user = user;
         this.shell = shell;
@@ -40,25 +45,25 @@ public class QualityNoticeList {
 
     public List<Row> rows() {
         if (rows == null) {
-            Map<String, List<SendingClaims.Standing>> standings =
+            Map<String, List<QualityClaimService.Standing>> standings =
                     Stream.of(Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR).anyMatch(user.required()::has)
-                            ? claims.standings()
+                            ? qualityClaimService.standings()
                             : Map.of();
-            rows = reading.all().stream()
+            rows = qualityNoticeViewService.all().stream()
                     .map(notice -> row(notice, standings.getOrDefault(notice.id(), List.of())))
                     .toList();
         }
         return rows;
     }
 
-    private Row row(QualityNotice notice, List<SendingClaims.Standing> standings) {
+    private Row row(QualityNotice notice, List<QualityClaimService.Standing> standings) {
         return new Row(
                 notice.id(),
                 notice.about(),
                 shell.say("quality.severity." + notice.finding().severity()),
                 notice.fromParty().isEmpty() ? notice.writtenByName() : names.party(notice.fromParty()),
                 shell.minute(notice.enteredAt()),
-                shell.say(QualityNoticePage.stateKey(notice, reading.readRecall(notice))),
+                shell.say(QualityNoticePage.stateKey(notice, qualityNoticeViewService.readRecall(notice))),
                 standings.stream()
                         .map(one -> one.supplier() + ": " + shell.say("quality.claim." + one.state()))
                         .toList());

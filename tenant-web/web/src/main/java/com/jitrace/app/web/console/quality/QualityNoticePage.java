@@ -3,14 +3,14 @@ package com.jitrace.app.web.console.quality;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.hold.StandardWords;
-import com.jitrace.app.supply.quality.Goods;
+import com.jitrace.app.supply.quality.NoticeGoods;
 import com.jitrace.app.supply.quality.NoticeRecall;
 import com.jitrace.app.supply.quality.QualityNotice;
-import com.jitrace.app.supply.quality.ReadingNotices;
-import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.supply.quality.QualityNoticeViewService;
+import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.console.trace.ReachLines;
+import com.jitrace.app.web.console.trace.ImpactWording;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -22,17 +22,22 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class QualityNoticePage {
-    private final ReadingNotices reading;
-    private final ReachLines lines;
+    private final QualityNoticeViewService qualityNoticeViewService;
+    private final ImpactWording impactWording;
     private final CurrentUser user;
     private final Shell shell;
     private final TraceNames names;
-    private @Nullable Optional<ReadingNotices.View> view;
+    private @Nullable Optional<QualityNoticeViewService.View> view;
 
     @Inject
-    QualityNoticePage(ReadingNotices reading, ReachLines lines, CurrentUser user, Shell shell, TraceNames names) {
-        this.reading = reading;
-        this.lines = lines;
+    QualityNoticePage(
+            QualityNoticeViewService qualityNoticeViewService,
+            ImpactWording impactWording,
+            CurrentUser user,
+            Shell shell,
+            TraceNames names) {
+        this.qualityNoticeViewService = qualityNoticeViewService;
+        this.impactWording = impactWording;
         this.user = user;
         this.shell = shell;
         this.names = names;
@@ -47,9 +52,9 @@ public class QualityNoticePage {
         return shell.parameter("id");
     }
 
-    private Optional<ReadingNotices.View> view() {
+    private Optional<QualityNoticeViewService.View> view() {
         if (view == null) {
-            view = reading.find(id());
+            view = qualityNoticeViewService.find(id());
         }
         return view;
     }
@@ -71,7 +76,7 @@ public class QualityNoticePage {
     }
 
     public String state() {
-        return shell.say(stateKey(notice(), reading.readRecall(notice())));
+        return shell.say(stateKey(notice(), qualityNoticeViewService.readRecall(notice())));
     }
 
     static String stateKey(QualityNotice notice, NoticeRecall recall) {
@@ -106,17 +111,17 @@ public class QualityNoticePage {
 
     public List<String> items() {
         return view().orElseThrow().goods().items().stream()
-                .limit(Goods.STRETCHES_MAX)
-                .map(Origin.Stretch::name)
+                .limit(NoticeGoods.STRETCHES_MAX)
+                .map(TraceOrigin.Stretch::name)
                 .toList();
     }
 
     public boolean hasMoreItems() {
-        return view().orElseThrow().goods().items().size() > Goods.STRETCHES_MAX;
+        return view().orElseThrow().goods().items().size() > NoticeGoods.STRETCHES_MAX;
     }
 
-    public List<ReachLines.Line> lines() {
-        return isGiven() ? List.of() : lines.of(reading.reach(view().orElseThrow()));
+    public List<ImpactWording.Line> lines() {
+        return isGiven() ? List.of() : impactWording.of(qualityNoticeViewService.reach(view().orElseThrow()));
     }
 
     public List<Step> steps() {
@@ -142,7 +147,7 @@ public class QualityNoticePage {
     }
 
     public boolean isRecallable() {
-        return isClosable() && reading.readRecall(notice()).canBeAsked();
+        return isClosable() && qualityNoticeViewService.readRecall(notice()).canBeAsked();
     }
 
     public boolean isClosable() {

@@ -4,9 +4,9 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.supply.quality.FaultDescription;
-import com.jitrace.app.supply.quality.GivingNotices;
-import com.jitrace.app.supply.quality.SendingClaims;
-import com.jitrace.app.supply.quality.Severity;
+import com.jitrace.app.supply.quality.FaultSeverity;
+import com.jitrace.app.supply.quality.QualityClaimService;
+import com.jitrace.app.supply.quality.QualityNoticeService;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class QualityPage {
-    private final GivingNotices giving;
+    private final QualityNoticeService qualityNoticeService;
     private final CurrentUser user;
     private final Shell shell;
-    private final SendingClaims claims;
+    private final QualityClaimService qualityClaimService;
 
     private boolean sent = true;
     private @Nullable String of;
@@ -29,11 +29,15 @@ public class QualityPage {
     private String severity = "";
 
     @Inject
-    QualityPage(GivingNotices giving, CurrentUser user, Shell shell, SendingClaims claims) {
-        this.giving = giving;
+    QualityPage(
+            QualityNoticeService qualityNoticeService,
+            CurrentUser user,
+            Shell shell,
+            QualityClaimService qualityClaimService) {
+        this.qualityNoticeService = qualityNoticeService;
         this.user = user;
         this.shell = shell;
-        this.claims = claims;
+        this.qualityClaimService = qualityClaimService;
     }
 
     public boolean isGiver() {
@@ -45,26 +49,27 @@ public class QualityPage {
         return user.required().has(Role.SUPPLIER);
     }
 
-    public Severity[] severities() {
-        return Severity.values();
+    public FaultSeverity[] severities() {
+        return FaultSeverity.values();
     }
 
     public @Nullable String give() {
         FaultDescription finding;
         try {
-            finding = new FaultDescription(words.trim(), remedy.trim(), Severity.valueOf(severity));
+            finding = new FaultDescription(words.trim(), remedy.trim(), FaultSeverity.valueOf(severity));
         } catch (IllegalArgumentException e) {
             return shell.refuse(shell.say(
                     "quality.words", FaultDescription.WORDS_CHARACTERS_MAX, FaultDescription.REMEDY_CHARACTERS_MAX));
         }
-        GivingNotices.Outcome outcome = giving.give(getOf(), finding);
-        if (outcome instanceof GivingNotices.NotGiven not) {
+        QualityNoticeService.Outcome outcome = qualityNoticeService.give(getOf(), finding);
+        if (outcome instanceof QualityNoticeService.NotGiven not) {
             return shell.refuse(shell.say(not.code(), not.argument()));
         }
-        GivingNotices.Given given = (GivingNotices.Given) outcome;
+        QualityNoticeService.Given given = (QualityNoticeService.Given) outcome;
         boolean told = sent
                 && !isSupplier()
-                && claims.send(given.id(), SendingClaims.USUAL_ANSWER_DAYS) == SendingClaims.Outcome.SENT;
+                && qualityClaimService.send(given.id(), QualityClaimService.USUAL_ANSWER_DAYS)
+                        == QualityClaimService.Outcome.SENT;
         return shell.go("quality", told ? "quality.done-sent" : "quality.done", given.items());
     }
 

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.quality;
 
-import com.jitrace.app.supply.recall.AnsweringRecalls;
+import com.jitrace.app.supply.recall.RecallAnswerService;
 import com.jitrace.app.supply.recall.RecallProgress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -17,25 +17,25 @@ import org.jspecify.annotations.Nullable;
 public class QuestionsPage {
     private static final Pattern ANSWER = Pattern.compile("([0-9a-f]{32}) ([0-9]{1,18}) (HELD|BACK)");
 
-    private final AnsweringRecalls answering;
+    private final RecallAnswerService recallAnswerService;
     private final Shell shell;
-    private @Nullable List<AnsweringRecalls.HolderQuestion> questions;
+    private @Nullable List<RecallAnswerService.HolderQuestion> questions;
 
     @Inject
-    QuestionsPage(AnsweringRecalls answering, Shell shell) {
-        this.answering = answering;
+    QuestionsPage(RecallAnswerService recallAnswerService, Shell shell) {
+        this.recallAnswerService = recallAnswerService;
         this.shell = shell;
     }
 
-    public List<AnsweringRecalls.HolderQuestion> all() {
+    public List<RecallAnswerService.HolderQuestion> all() {
         if (questions == null) {
-            questions = answering.questions();
+            questions = recallAnswerService.questions();
         }
         return questions;
     }
 
     /** The brand's words in this page's language. */
-    public String words(AnsweringRecalls.HolderQuestion question) {
+    public String words(RecallAnswerService.HolderQuestion question) {
         return question.notice()
                 .map(notice -> notice.in(shell.text()))
                 .map(notice -> notice.reason() + " · " + notice.remedy())
@@ -43,7 +43,7 @@ public class QuestionsPage {
     }
 
     /** HELD, BACK or NONE. */
-    public String answered(AnsweringRecalls.HolderQuestion question) {
+    public String answered(RecallAnswerService.HolderQuestion question) {
         return question.reply().map(reply -> reply.answer().name()).orElse("NONE");
     }
 
@@ -51,7 +51,7 @@ public class QuestionsPage {
     public @Nullable String answer(String row) {
         Matcher said = ANSWER.matcher(row);
         return said.matches()
-                        && answering.answer(
+                        && recallAnswerService.answer(
                                 said.group(1),
                                 Long.parseLong(said.group(2)),
                                 RecallProgress.Answer.valueOf(said.group(3)))

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.quality;
 
+import com.jitrace.app.supply.recall.ContentRecallService;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.supply.recall.RecallingContents;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class RecallContentsPage {
-    private final RecallingContents recalling;
+    private final ContentRecallService contentRecallService;
     private final Shell shell;
 
     @Inject
-    private RecallWordsForm wordsForm;
+    private RecallWordsBean wordsForm;
 
     private String of = "";
     private String reason = "";
@@ -25,8 +25,8 @@ public class RecallContentsPage {
     private String confirmation = "";
 
     @Inject
-    RecallContentsPage(RecallingContents recalling, Shell shell) {
-        this.recalling = recalling;
+    RecallContentsPage(ContentRecallService contentRecallService, Shell shell) {
+        this.contentRecallService = contentRecallService;
         this.shell = shell;
     }
 
@@ -38,14 +38,14 @@ public class RecallContentsPage {
         if (notice.isEmpty()) {
             return shell.refuse(shell.say("recalls.words", RecallsPage.CHARACTERS_MAX));
         }
-        RecallingContents.Asking asking = recalling.ask(of.trim(), notice.get());
-        return asking instanceof RecallingContents.Asked asked
+        ContentRecallService.Asking asking = contentRecallService.ask(of.trim(), notice.get());
+        return asking instanceof ContentRecallService.Asked asked
                 ? shell.go(
                         "recalls",
                         "recalls.contents.asked",
                         asked.items(),
                         asked.approvalIds().size())
-                : shell.refuse(shell.say(((RecallingContents.NotAsked) asking).code()));
+                : shell.refuse(shell.say(((ContentRecallService.NotAsked) asking).code()));
     }
 
     public String getOf() {

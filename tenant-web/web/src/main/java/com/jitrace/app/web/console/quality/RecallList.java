@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.insight.stock.GoodsNameQueries;
-import com.jitrace.app.supply.recall.AnsweringRecalls;
+import com.jitrace.app.supply.recall.RecallAnswerService;
 import com.jitrace.app.supply.recall.RecallProgress;
-import com.jitrace.app.supply.recall.Recalling;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.supply.recall.RecallService;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -24,42 +24,42 @@ public class RecallList {
     /** @param answer HELD, BACK, NONE, OWN for the brand itself, or SHIPPED for items without a receipt */
     public record HolderLine(String name, long items, String answer) {}
 
-    private final Recalling recalling;
-    private final AnsweringRecalls answering;
+    private final RecallService recallService;
+    private final RecallAnswerService recallAnswerService;
     private final GoodsNameQueries goodsNameQueries;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
-    private @Nullable List<Recalling.Published> all;
+    private @Nullable List<RecallService.Published> all;
     private @Nullable List<RecallProgress> opened;
-    private @Nullable List<Recalling.Requested> waiting;
+    private @Nullable List<RecallService.Requested> waiting;
 
     @Inject
     RecallList(
-            Recalling recalling,
-            AnsweringRecalls answering,
+            RecallService recallService,
+            RecallAnswerService recallAnswerService,
             GoodsNameQueries goodsNameQueries,
-            Here here,
+            PageAddress pageAddress,
             Shell shell) {
-        this.recalling = recalling;
-        this.answering = answering;
+        this.recallService = recallService;
+        this.recallAnswerService = recallAnswerService;
         this.goodsNameQueries = goodsNameQueries;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
-    public List<Recalling.Published> all() {
+    public List<RecallService.Published> all() {
         if (all == null) {
-            all = recalling.published();
+            all = recallService.published();
         }
         return all;
     }
 
     /** What is wrong with the goods, in the user's language if the brand has translated it. */
-    public String reason(Recalling.Published recall) {
+    public String reason(RecallService.Published recall) {
         return recall.notice().map(notice -> notice.in(shell.text()).reason()).orElse("");
     }
 
-    public String products(Recalling.Published recall) {
+    public String products(RecallService.Published recall) {
         return String.join("; ", recall.products());
     }
 
@@ -70,9 +70,9 @@ public class RecallList {
                 .toList();
     }
 
-    public List<Recalling.Requested> waiting() {
+    public List<RecallService.Requested> waiting() {
         if (waiting == null) {
-            waiting = recalling.waiting();
+            waiting = recallService.waiting();
         }
         return waiting;
     }
@@ -80,7 +80,8 @@ public class RecallList {
     /** The recall in the address, if it is in force. */
     public List<RecallProgress> opened() {
         if (opened == null) {
-            opened = answering.progress(here.number("id", -1)).stream().toList();
+            opened = recallAnswerService.progress(pageAddress.number("id", -1)).stream()
+                    .toList();
         }
         return opened;
     }
@@ -121,12 +122,12 @@ public class RecallList {
     }
 
     public @Nullable String lift(String id) {
-        Recalling.Asking asking = all().stream()
+        RecallService.Asking asking = all().stream()
                 .filter(one -> id.equals(String.valueOf(one.id())) && !one.lifted())
                 .findFirst()
-                .map(one -> recalling.askToLift(List.of(one.scope())))
-                .orElseGet(() -> new Recalling.NotAsked("recall.unknown-goods"));
-        return asking instanceof Recalling.NotAsked not
+                .map(one -> recallService.askToLift(List.of(one.scope())))
+                .orElseGet(() -> new RecallService.NotAsked("recall.unknown-goods"));
+        return asking instanceof RecallService.NotAsked not
                 ? shell.refuse(shell.say(not.code()))
                 : shell.go("recalls", "recalls.lift-asked");
     }

@@ -6,8 +6,8 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.recall.RecalledSale;
 import com.jitrace.app.supply.recall.RecalledSaleService;
-import com.jitrace.app.web.console.insight.Phrases;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -21,28 +21,33 @@ import org.jspecify.annotations.Nullable;
 public class RecalledSaleList {
     private final RecalledSaleService sales;
     private final CurrentUser user;
-    private final Phrases phrases;
-    private final Here here;
+    private final DisplayTexts displayTexts;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private @Nullable List<RecalledSale> rows;
 
     @Inject
-    RecalledSaleList(RecalledSaleService sales, CurrentUser user, Phrases phrases, Here here, Shell shell) {
+    RecalledSaleList(
+            RecalledSaleService sales,
+            CurrentUser user,
+            DisplayTexts displayTexts,
+            PageAddress pageAddress,
+            Shell shell) {
         this.sales = sales;
         this.user = user;
-        this.phrases = phrases;
-        this.here = here;
+        this.displayTexts = displayTexts;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     /** A recall's page lists that recall's sales; a partner's questions list those that it has recorded. */
     public boolean isOfBrand() {
-        return here.page().equals("recalls");
+        return pageAddress.page().equals("recalls");
     }
 
     public List<RecalledSale> getRows() {
         if (rows == null) {
-            rows = isOfBrand() ? ofRecall(here.number("id", -1)) : ofPartner();
+            rows = isOfBrand() ? ofRecall(pageAddress.number("id", -1)) : ofPartner();
         }
         return rows;
     }
@@ -73,6 +78,6 @@ public class RecalledSaleList {
     }
 
     public String seller(RecalledSale sale) {
-        return phrases.party(sale.seller());
+        return displayTexts.party(sale.seller());
     }
 }

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.supply.recall.Effect;
+import com.jitrace.app.supply.recall.RecallImpact;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.supply.recall.Recalling;
-import com.jitrace.app.web.console.insight.Phrases;
+import com.jitrace.app.supply.recall.RecallService;
+import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.console.trace.ReachLines;
+import com.jitrace.app.web.console.trace.ImpactWording;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Ranges;
 import com.jitrace.chain.entry.Scope;
@@ -31,9 +31,9 @@ public class RecallsPage {
     private static final Pattern ITEM = Pattern.compile("([0-9A-Z]{5}) ([0-9]{1,8})");
     private static final int ITEMS_MAX = (1 << 26) - 1;
 
-    private final Recalling recalling;
-    private final Phrases phrases;
-    private final RecallWordsForm words;
+    private final RecallService recallService;
+    private final DisplayTexts displayTexts;
+    private final RecallWordsBean words;
     private final Shell shell;
 
     private String product = "";
@@ -44,12 +44,12 @@ public class RecallsPage {
     private String reason = "";
     private String remedy = "";
     private String confirmation = "";
-    private @Nullable Effect effect;
+    private @Nullable RecallImpact effect;
 
     @Inject
-    RecallsPage(Recalling recalling, Phrases phrases, RecallWordsForm words, Shell shell) {
-        this.recalling = recalling;
-        this.phrases = phrases;
+    RecallsPage(RecallService recallService, DisplayTexts displayTexts, RecallWordsBean words, Shell shell) {
+        this.recallService = recallService;
+        this.displayTexts = displayTexts;
         this.words = words;
         this.shell = shell;
     }
@@ -66,7 +66,7 @@ public class RecallsPage {
 
     /** Shows the effect of the recall; writes nothing. */
     public @Nullable String simulate() {
-        effect = recalling.simulate(scopes()).orElse(null);
+        effect = recallService.simulate(scopes()).orElse(null);
         return effect == null ? shell.refuse(shell.say("recalls.choose")) : null;
     }
 
@@ -75,7 +75,7 @@ public class RecallsPage {
         if (scopes.isEmpty()) {
             return shell.refuse(shell.say("recalls.choose"));
         }
-        effect = recalling.simulate(scopes).orElse(null);
+        effect = recallService.simulate(scopes).orElse(null);
         if (!confirmation.trim().equalsIgnoreCase(word())) {
             return shell.refuseAt("confirmation", shell.say("recalls.not-confirmed", word()));
         }
@@ -84,7 +84,7 @@ public class RecallsPage {
             return shell.refuseAt(reason.isBlank() ? "reason" : "remedy", shell.say("recalls.words", CHARACTERS_MAX));
         }
         String lacking = words.lacking(scopes, notice.get());
-        return recalling.ask(scopes, notice.get()) instanceof Recalling.NotAsked not
+        return recallService.ask(scopes, notice.get()) instanceof RecallService.NotAsked not
                 ? shell.refuse(shell.say(not.code()))
                 : shell.go("recalls", lacking.isEmpty() ? "recalls.asked" : "recalls.asked-lacking", lacking);
     }
@@ -92,7 +92,7 @@ public class RecallsPage {
     public List<Scope> scopes() {
         return lotOrUnit.isBlank()
                 ? scope().stream().toList()
-                : recalling.named(lotOrUnit, Optional.of(product).filter(id -> !id.isEmpty()));
+                : recallService.named(lotOrUnit, Optional.of(product).filter(id -> !id.isEmpty()));
     }
 
     private Optional<Scope> scope() {
@@ -115,28 +115,28 @@ public class RecallsPage {
         if (!lotOrUnit.isBlank()) {
             return lotOrUnit.trim();
         }
-        return batch.isEmpty() ? recalling.gtin(product).orElse("") : batch;
+        return batch.isEmpty() ? recallService.gtin(product).orElse("") : batch;
     }
 
     /** The effect in words, the most important numbers first; empty before the first step. */
-    public List<ReachLines.Line> lines() {
-        Effect known = effect;
+    public List<ImpactWording.Line> lines() {
+        RecallImpact known = effect;
         if (known == null) {
             return List.of();
         }
         long lots = scopes().stream().filter(Scope.OfLot.class::isInstance).count();
-        List<ReachLines.Line> lines = new ArrayList<>();
-        lines.add(new ReachLines.Line(shell.say("recalls.reach.items"), known.items()));
-        lines.add(new ReachLines.Line(shell.say("recalls.reach.lots"), lots > 1 ? lots : 0));
-        lines.add(new ReachLines.Line(shell.say("recalls.reach.sold"), known.soldItems()));
+        List<ImpactWording.Line> lines = new ArrayList<>();
+        lines.add(new ImpactWording.Line(shell.say("recalls.reach.items"), known.items()));
+        lines.add(new ImpactWording.Line(shell.say("recalls.reach.lots"), lots > 1 ? lots : 0));
+        lines.add(new ImpactWording.Line(shell.say("recalls.reach.sold"), known.soldItems()));
         new TreeMap<>(known.sold())
-                .forEach((region, items) -> lines.add(new ReachLines.Line("– " + place(region), items)));
-        lines.add(new ReachLines.Line(shell.say("recalls.reach.held"), known.heldItems()));
-        holders(known).forEach((name, items) -> lines.add(new ReachLines.Line("– " + name, items)));
-        lines.add(new ReachLines.Line(shell.say("recalls.reach.on-the-way"), known.onTheWay()));
-        lines.add(new ReachLines.Line(shell.say("recalls.reach.not-released"), known.notReleased()));
-        lines.add(new ReachLines.Line(shell.say("recalls.reach.built-in"), known.builtIn()));
-        lines.add(new ReachLines.Line(shell.say("recalls.reach.cancelled"), known.cancelled()));
+                .forEach((region, items) -> lines.add(new ImpactWording.Line("– " + place(region), items)));
+        lines.add(new ImpactWording.Line(shell.say("recalls.reach.held"), known.heldItems()));
+        holders(known).forEach((name, items) -> lines.add(new ImpactWording.Line("– " + name, items)));
+        lines.add(new ImpactWording.Line(shell.say("recalls.reach.on-the-way"), known.onTheWay()));
+        lines.add(new ImpactWording.Line(shell.say("recalls.reach.not-released"), known.notReleased()));
+        lines.add(new ImpactWording.Line(shell.say("recalls.reach.built-in"), known.builtIn()));
+        lines.add(new ImpactWording.Line(shell.say("recalls.reach.cancelled"), known.cancelled()));
         return lines.stream()
                 .filter(line -> line.items() > 0 || line.equals(lines.getFirst()))
                 .toList();
@@ -148,9 +148,9 @@ public class RecallsPage {
                 : Regions.name(region, shell.text().language());
     }
 
-    private Map<String, Long> holders(Effect known) {
+    private Map<String, Long> holders(RecallImpact known) {
         Map<String, Long> names = new TreeMap<>();
-        known.held().forEach((party, items) -> names.merge(phrases.party(party), items, Long::sum));
+        known.held().forEach((party, items) -> names.merge(displayTexts.party(party), items, Long::sum));
         return names;
     }
 

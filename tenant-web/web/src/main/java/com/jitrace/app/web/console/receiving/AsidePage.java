@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.receiving;
 
-import com.jitrace.app.supply.receiving.ClearingGates;
-import com.jitrace.app.supply.receiving.OverridingDecisions;
+import com.jitrace.app.supply.receiving.GateClearingService;
+import com.jitrace.app.supply.receiving.GateOverrideService;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.ListAddress;
 import com.jitrace.app.web.console.list.RowSource;
@@ -19,23 +19,23 @@ public class AsidePage {
     private String words = "";
 
     private final WaitingPartQueries waitingPartQueries;
-    private final ClearingGates clearing;
-    private final OverridingDecisions overriding;
+    private final GateClearingService gateClearingService;
+    private final GateOverrideService gateOverrideService;
     private final Shell shell;
-    private final Here here;
+    private final PageAddress pageAddress;
 
     @Inject
     AsidePage(
             WaitingPartQueries waitingPartQueries,
-            ClearingGates clearing,
-            OverridingDecisions overriding,
+            GateClearingService gateClearingService,
+            GateOverrideService gateOverrideService,
             Shell shell,
-            Here here) {
+            PageAddress pageAddress) {
         this.waitingPartQueries = waitingPartQueries;
-        this.clearing = clearing;
-        this.overriding = overriding;
+        this.gateClearingService = gateClearingService;
+        this.gateOverrideService = gateOverrideService;
         this.shell = shell;
-        this.here = here;
+        this.pageAddress = pageAddress;
     }
 
     public RowSource<WaitingPartQueries.WaitingPart> rows() {
@@ -44,10 +44,10 @@ public class AsidePage {
 
     /** The goods that the open dialog is about. */
     public String chosen() {
-        String row = here.text("row");
+        String row = pageAddress.text("row");
         return row.isEmpty()
                 ? ""
-                : waitingPartQueries.page(ListAddress.mainQuery(here)).rows().stream()
+                : waitingPartQueries.page(ListAddress.mainQuery(pageAddress)).rows().stream()
                         .filter(one -> one.goods().equals(row) || one.scan().equals(row))
                         .map(one -> one.origin().part() + " · " + one.label())
                         .findFirst()
@@ -55,27 +55,28 @@ public class AsidePage {
     }
 
     public @Nullable String letIn() {
-        String row = here.text("row");
-        OverridingDecisions.Asking asking = row.contains("/")
-                ? overriding.askForPart(row, words)
-                : overriding.ask(row.replaceAll("[^0-9a-f]", ""), words);
-        return asking instanceof OverridingDecisions.NotAsked not
+        String row = pageAddress.text("row");
+        GateOverrideService.Asking asking = row.contains("/")
+                ? gateOverrideService.askForPart(row, words)
+                : gateOverrideService.ask(row.replaceAll("[^0-9a-f]", ""), words);
+        return asking instanceof GateOverrideService.NotAsked not
                 ? shell.refuse(shell.say(not.code()))
                 : shell.go("aside", "receiving.let-in-asked");
     }
 
     public @Nullable String sendBack() {
-        return tell(clearing.sendBack(here.text("row"), words), "receiving.sent-back");
+        return tell(gateClearingService.sendBack(pageAddress.text("row"), words), "receiving.sent-back");
     }
 
     public @Nullable String open(String unit) {
-        return tell(clearing.open(unit), "receiving.unit-opened");
+        return tell(gateClearingService.open(unit), "receiving.unit-opened");
     }
 
-    private @Nullable String tell(ClearingGates.Outcome outcome, String key) {
+    private @Nullable String tell(GateClearingService.Outcome outcome, String key) {
         return switch (outcome) {
-            case ClearingGates.Cleared done -> shell.go("aside", key, done.out(), done.in());
-            case ClearingGates.NotCleared not -> shell.refuse(not.refusal().sentence(shell.text()));
+            case GateClearingService.Cleared done -> shell.go("aside", key, done.out(), done.in());
+            case GateClearingService.NotCleared not ->
+                shell.refuse(not.refusal().sentence(shell.text()));
         };
     }
 

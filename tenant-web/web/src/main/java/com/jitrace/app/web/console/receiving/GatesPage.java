@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.receiving;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.supply.gate.GateRequest;
-import com.jitrace.app.supply.gate.Sampling;
-import com.jitrace.app.supply.receiving.OpeningGates;
+import com.jitrace.app.supply.gate.SamplingPlan;
+import com.jitrace.app.supply.receiving.ReceivingGateService;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -20,20 +20,20 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class GatesPage {
-    private final OpeningGates gates;
+    private final ReceivingGateService receivingGateService;
     private final ProductListQueries productListQueries;
     private final Shell shell;
 
     private String name = "";
     private String region = "";
     private String site = "";
-    private String sampling = Sampling.Plan.NONE.name();
+    private String sampling = SamplingPlan.Plan.NONE.name();
     private int n = 1;
     private String[] products = {};
 
     @Inject
-    GatesPage(OpeningGates gates, ProductListQueries productListQueries, Shell shell) {
-        this.gates = gates;
+    GatesPage(ReceivingGateService receivingGateService, ProductListQueries productListQueries, Shell shell) {
+        this.receivingGateService = receivingGateService;
         this.productListQueries = productListQueries;
         this.shell = shell;
     }
@@ -43,7 +43,7 @@ public class GatesPage {
     public record Choice(String id, String name) {}
 
     public List<Row> rows() {
-        return gates.all().stream()
+        return receivingGateService.all().stream()
                 .map(view -> new Row(
                         view.gate().id(),
                         view.gate().name(),
@@ -65,9 +65,9 @@ public class GatesPage {
     }
 
     public @Nullable String open() {
-        Sampling.Plan plan = Sampling.Plan.valueOf(sampling);
-        if (plan != Sampling.Plan.NONE && (n < 1 || n > Sampling.N_MAX)) {
-            return shell.refuse(shell.say("receiving.gate-sampling", Sampling.N_MAX));
+        SamplingPlan.Plan plan = SamplingPlan.Plan.valueOf(sampling);
+        if (plan != SamplingPlan.Plan.NONE && (n < 1 || n > SamplingPlan.N_MAX)) {
+            return shell.refuse(shell.say("receiving.gate-sampling", SamplingPlan.N_MAX));
         }
         List<String> regions = regions();
         if (regions.size() > 1) {
@@ -81,20 +81,20 @@ public class GatesPage {
                                             + Regions.name(code, shell.text().language()))
                                     .collect(Collectors.joining("; "))));
         }
-        OpeningGates.Opening opening = gates.open(new GateRequest(
+        ReceivingGateService.Opening opening = receivingGateService.open(new GateRequest(
                 name,
                 regions.isEmpty() ? region.trim() : regions.getFirst(),
                 site,
                 Set.of(products),
-                plan == Sampling.Plan.NONE ? Sampling.NOTHING : new Sampling(plan, n)));
-        return opening instanceof OpeningGates.Opened
+                plan == SamplingPlan.Plan.NONE ? SamplingPlan.NOTHING : new SamplingPlan(plan, n)));
+        return opening instanceof ReceivingGateService.Opened
                 ? shell.go("gates", "receiving.gate-opened", name)
-                : shell.refuse(shell.say(((OpeningGates.NotOpened) opening).code()));
+                : shell.refuse(shell.say(((ReceivingGateService.NotOpened) opening).code()));
     }
 
     /** The typed region, else the regions with a city of that name. */
     private List<String> regions() {
-        return Areas.readForChain(region)
+        return AreaHierarchy.readForChain(region)
                 .map(List::of)
                 .orElseGet(() -> Cities.called(region).stream()
                         .map(Cities.City::region)
@@ -104,7 +104,7 @@ public class GatesPage {
     }
 
     public @Nullable String close(String gate) {
-        return gates.close(gate)
+        return receivingGateService.close(gate)
                 ? shell.go("gates", "receiving.gate-closed")
                 : shell.refuse(shell.say("receiving.no-gate"));
     }
@@ -142,7 +142,7 @@ public class GatesPage {
     }
 
     public void setSampling(@Nullable String sampling) {
-        this.sampling = sampling != null && plans().contains(sampling) ? sampling : Sampling.Plan.NONE.name();
+        this.sampling = sampling != null && plans().contains(sampling) ? sampling : SamplingPlan.Plan.NONE.name();
     }
 
     public int getN() {

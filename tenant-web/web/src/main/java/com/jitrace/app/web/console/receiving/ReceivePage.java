@@ -2,15 +2,15 @@ package com.jitrace.app.web.console.receiving;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.supply.decision.Decision;
+import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.PartUnit;
-import com.jitrace.app.supply.decision.Reason;
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateScan;
-import com.jitrace.app.supply.receiving.OpeningGates;
-import com.jitrace.app.supply.receiving.ScanningParts;
-import com.jitrace.app.supply.receiving.TakingSnapshots;
+import com.jitrace.app.supply.receiving.GateScanService;
+import com.jitrace.app.supply.receiving.GateSnapshotService;
+import com.jitrace.app.supply.receiving.ReceivingGateService;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.RequestScoped;
@@ -70,13 +70,13 @@ public class ReceivePage {
             "standing.REFUSED");
 
     /** Reasons with a different text for units than for parts. */
-    private static final Set<Reason> OF_UNITS =
-            EnumSet.of(Reason.NOT_ADDRESSED, Reason.ALREADY_RECEIVED, Reason.IN_UNIT);
+    private static final Set<GateRefusalReason> OF_UNITS =
+            EnumSet.of(GateRefusalReason.NOT_ADDRESSED, GateRefusalReason.ALREADY_RECEIVED, GateRefusalReason.IN_UNIT);
 
-    private final OpeningGates gates;
-    private final ScanningParts scanning;
+    private final ReceivingGateService receivingGateService;
+    private final GateScanService gateScanService;
     private final DecidedScanQueries decidedScanQueries;
-    private final TakingSnapshots snapshots;
+    private final GateSnapshotService gateSnapshotService;
     private final Shell shell;
 
     private String code = "";
@@ -84,15 +84,15 @@ public class ReceivePage {
 
     @Inject
     ReceivePage(
-            OpeningGates gates,
-            ScanningParts scanning,
+            ReceivingGateService receivingGateService,
+            GateScanService gateScanService,
             DecidedScanQueries decidedScanQueries,
-            TakingSnapshots snapshots,
+            GateSnapshotService gateSnapshotService,
             Shell shell) {
-        this.gates = gates;
-        this.scanning = scanning;
+        this.receivingGateService = receivingGateService;
+        this.gateScanService = gateScanService;
         this.decidedScanQueries = decidedScanQueries;
-        this.snapshots = snapshots;
+        this.gateSnapshotService = gateSnapshotService;
         this.shell = shell;
     }
 
@@ -110,7 +110,7 @@ public class ReceivePage {
     public record Choice(String id, String name, String site) {}
 
     public List<Choice> choices() {
-        return gates.all().stream()
+        return receivingGateService.all().stream()
                 .map(view -> new Choice(
                         view.gate().id(), view.gate().name(), view.gate().site()))
                 .toList();
@@ -145,12 +145,12 @@ public class ReceivePage {
     }
 
     private @Nullable String judge(String seen) {
-        ScanningParts.Answer judged =
-                scanning.scan(getGate(), List.of(ScanRequest.of(seen))).get(0);
+        GateScanService.Answer judged =
+                gateScanService.scan(getGate(), List.of(ScanRequest.of(seen))).get(0);
         code = "";
-        if (judged instanceof ScanningParts.Decided done) {
+        if (judged instanceof GateScanService.Decided done) {
             answer = answer(done);
-        } else if (judged instanceof ScanningParts.MeasurementsAsked asked) {
+        } else if (judged instanceof GateScanService.MeasurementsAsked asked) {
             answer = new Answer(
                     "MEASURE",
                     "?",
@@ -170,7 +170,7 @@ public class ReceivePage {
         return product.isEmpty() ? printed : product + " · " + printed;
     }
 
-    private Answer answer(ScanningParts.Decided decided) {
+    private Answer answer(GateScanService.Decided decided) {
         GateScan scan = decided.scan();
         return new Answer(
                 scan.decision().name(),
@@ -189,7 +189,7 @@ public class ReceivePage {
     /** The reasons as sentences; for a unit also its number of parts, and those that must not come in. The script has the same logic. */
     private List<String> sentences(GateScan scan) {
         List<String> all = ofReasons(scan);
-        return scan.reasons().contains(Reason.AGAINST_RULE)
+        return scan.reasons().contains(GateRefusalReason.AGAINST_RULE)
                 ? Stream.concat(all.stream(), Stream.of(scan.words())).toList()
                 : all;
     }
@@ -210,7 +210,7 @@ public class ReceivePage {
         return all;
     }
 
-    private List<String> reasons(List<Reason> reasons) {
+    private List<String> reasons(List<GateRefusalReason> reasons) {
         return reasons.stream()
                 .map(reason -> shell.say("receiving.reason." + reason))
                 .toList();
@@ -221,7 +221,7 @@ public class ReceivePage {
         return shell.say("receiving.decision." + (scan.awaitsSample() ? "SAMPLE_DUE" : scan.decision()));
     }
 
-    private static String sign(Decision decision) {
+    private static String sign(GateVerdictKind decision) {
         return switch (decision) {
             case ACCEPT -> "✓";
             case QUARANTINE -> "!";
@@ -250,7 +250,7 @@ public class ReceivePage {
         if (view.scan().isGoodSample()) {
             return new Row(when, title, "SAMPLED", "?", shell.say("receiving.decision.SAMPLED"), "", "");
         }
-        Decision decision = view.scan().decision();
+        GateVerdictKind decision = view.scan().decision();
         return new Row(
                 when,
                 title,
@@ -258,14 +258,14 @@ public class ReceivePage {
                 sign(decision),
                 word(view.scan()),
                 String.join(" ", sentences(view.scan())),
-                decision == Decision.ACCEPT || view.standing() == DecidedScanQueries.Standing.REFUSED
+                decision == GateVerdictKind.ACCEPT || view.standing() == DecidedScanQueries.Standing.REFUSED
                         ? shell.say("receiving.standing." + view.standing())
                         : "");
     }
 
     /** The key that signs offline snapshots; the script accepts no other. */
     public String key() {
-        return snapshots.key();
+        return gateSnapshotService.key();
     }
 
     /** Every text for the script, as JSON. */
@@ -274,10 +274,10 @@ public class ReceivePage {
         for (String key : WORDS) {
             words = words.with(key, raw("receiving." + key));
         }
-        for (Reason reason : Reason.values()) {
+        for (GateRefusalReason reason : GateRefusalReason.values()) {
             words = words.with("reason." + reason, raw("receiving.reason." + reason));
         }
-        for (Reason reason : OF_UNITS) {
+        for (GateRefusalReason reason : OF_UNITS) {
             words = words.with("unit." + reason, raw("receiving.unit." + reason));
         }
         for (String decision : List.of("ACCEPT", "QUARANTINE", "REJECT", "MEASURE", "SAMPLED", "SAMPLE_DUE")) {

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.receiving;
 
-import com.jitrace.app.supply.receiving.OpeningGates;
+import com.jitrace.app.supply.receiving.ReceivingGateService;
 import com.jitrace.app.supply.receiving.WaitingScanService;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class UnrecordedPartList {
     private final WaitingScanService waitingScans;
-    private final OpeningGates gates;
+    private final ReceivingGateService receivingGateService;
     private final Shell shell;
     private @Nullable List<WaitingScanService.UnrecordedPart> rows;
     private @Nullable Map<String, String> gateNames;
 
     @Inject
-    UnrecordedPartList(WaitingScanService waitingScans, OpeningGates gates, Shell shell) {
+    UnrecordedPartList(WaitingScanService waitingScans, ReceivingGateService receivingGateService, Shell shell) {
         this.waitingScans = waitingScans;
-        this.gates = gates;
+        this.receivingGateService = receivingGateService;
         this.shell = shell;
     }
 
@@ -38,7 +38,7 @@ public class UnrecordedPartList {
     /** "" for a gate that was closed. */
     public String gate(WaitingScanService.UnrecordedPart part) {
         if (gateNames == null) {
-            gateNames = gates.all().stream()
+            gateNames = receivingGateService.all().stream()
                     .collect(Collectors.toMap(
                             view -> view.gate().id(), view -> view.gate().name()));
         }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.route;
 
-import com.jitrace.app.exchange.epcis.capture.Capture;
-import com.jitrace.app.exchange.epcis.capture.HandlingOpenEvents;
+import com.jitrace.app.exchange.epcis.capture.EpcisCapture;
+import com.jitrace.app.exchange.epcis.capture.OpenEventService;
 import com.jitrace.app.exchange.epcis.step.EventHold;
 import com.jitrace.app.goods.movement.MovementRoles;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import com.jitrace.chain.entry.Act;
@@ -21,35 +21,39 @@ import org.jspecify.annotations.Nullable;
 public class CapturesPage {
 
     private @Nullable List<String> customers;
-    private final HandlingOpenEvents handling;
+    private final OpenEventService openEventService;
     private final UnitOfWork unitOfWork;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private final MovementRoles movementRoles;
 
     @Inject
     CapturesPage(
-            HandlingOpenEvents handling, UnitOfWork unitOfWork, Here here, Shell shell, MovementRoles movementRoles) {
-        this.handling = handling;
+            OpenEventService openEventService,
+            UnitOfWork unitOfWork,
+            PageAddress pageAddress,
+            Shell shell,
+            MovementRoles movementRoles) {
+        this.openEventService = openEventService;
         this.unitOfWork = unitOfWork;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
         this.movementRoles = movementRoles;
     }
 
-    public RowSource<HandlingOpenEvents.OpenDocument> documents() {
-        return handling::page;
+    public RowSource<OpenEventService.OpenDocument> documents() {
+        return openEventService::page;
     }
 
     public List<String> customers() {
         if (customers == null) {
-            customers = handling.outsideCustomers();
+            customers = openEventService.outsideCustomers();
         }
         return customers;
     }
 
-    public String counts(HandlingOpenEvents.OpenDocument document) {
-        Capture capture = document.capture();
+    public String counts(OpenEventService.OpenDocument document) {
+        EpcisCapture capture = document.capture();
         return shell.say("captures.counts", capture.moved(), capture.waiting(), capture.onlyStored())
                 + (document.refused() == 0 ? "" : " " + shell.say("captures.refused", document.refused()));
     }
@@ -59,39 +63,39 @@ public class CapturesPage {
     }
 
     /** The end of a text's key. */
-    public String stateOf(HandlingOpenEvents.OpenDocument document) {
+    public String stateOf(OpenEventService.OpenDocument document) {
         if (document.capture().running()) {
             return "running";
         }
         return document.needsPerson() ? "bad" : "wait";
     }
 
-    public boolean offersSales(HandlingOpenEvents.OpenDocument document) {
+    public boolean offersSales(OpenEventService.OpenDocument document) {
         return !document.customers().isEmpty() && movementRoles.allow(unitOfWork, Act.SELL);
     }
 
     /** What it means to record the shipments of the document in the address as sales. */
     public String salesMeaning() {
-        List<String> unlisted = handling.unlistedCustomers(here.text("id"));
+        List<String> unlisted = openEventService.unlistedCustomers(pageAddress.text("id"));
         return unlisted.isEmpty()
                 ? shell.say("captures.gone")
                 : shell.say("captures.sell-how", String.join(", ", unlisted));
     }
 
     public String run(String id) {
-        return shell.go("captures", handling.runAgain(id) ? "captures.started" : "captures.gone");
+        return shell.go("captures", openEventService.runAgain(id) ? "captures.started" : "captures.gone");
     }
 
     public String sell(String id) {
-        return shell.go("captures", handling.runAsSales(id) ? "captures.started" : "captures.gone");
+        return shell.go("captures", openEventService.runAsSales(id) ? "captures.started" : "captures.gone");
     }
 
     public String dismiss(String id) {
-        return shell.go("captures", handling.dismiss(id) ? "captures.dismissed" : "captures.gone");
+        return shell.go("captures", openEventService.dismiss(id) ? "captures.dismissed" : "captures.gone");
     }
 
     public String forget(String gln) {
-        handling.forgetCustomer(gln);
+        openEventService.forgetCustomer(gln);
         return shell.go("captures", "captures.forgotten");
     }
 }

@@ -1,15 +1,15 @@
 package com.jitrace.app.web.console.route;
 
 import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.RouteApiKeyService;
 import com.jitrace.app.exchange.route.RouteField;
 import com.jitrace.app.exchange.route.RouteForm;
-import com.jitrace.app.exchange.route.RouteKeys;
 import com.jitrace.app.exchange.route.RouteKind;
-import com.jitrace.app.exchange.route.SavingRoutes;
-import com.jitrace.app.organisation.account.ManagingKeys;
+import com.jitrace.app.exchange.route.RouteService;
+import com.jitrace.app.organisation.account.ApiKeyService;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.text.Translated;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
@@ -27,17 +27,22 @@ import org.jspecify.annotations.Nullable;
 public class RouteEditor {
 
     private final RoutesPage page;
-    private final SavingRoutes saving;
-    private final RouteKeys keys;
-    private final Here here;
+    private final RouteService routeService;
+    private final RouteApiKeyService routeApiKeyService;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    RouteEditor(RoutesPage page, SavingRoutes saving, RouteKeys keys, Here here, Shell shell) {
+    RouteEditor(
+            RoutesPage page,
+            RouteService routeService,
+            RouteApiKeyService routeApiKeyService,
+            PageAddress pageAddress,
+            Shell shell) {
         this.page = page;
-        this.saving = saving;
-        this.keys = keys;
-        this.here = here;
+        this.routeService = routeService;
+        this.routeApiKeyService = routeApiKeyService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -61,14 +66,14 @@ public class RouteEditor {
     /** That of the route to change, or the one chosen for a new route. */
     public @Nullable RouteKind kind() {
         String id =
-                stored().map(route -> route.connector() + "-" + route.place()).orElse(here.text("kind"));
+                stored().map(route -> route.connector() + "-" + route.place()).orElse(pageAddress.text("kind"));
         return page.kinds().stream()
                 .filter(kind -> idOf(kind).equals(id))
                 .findFirst()
                 .orElse(null);
     }
 
-    public String words(Translated words) {
+    public String words(BilingualText words) {
         return words.in(shell.text().language());
     }
 
@@ -82,8 +87,8 @@ public class RouteEditor {
         return shell.text().has(key) ? shell.say(key) : "";
     }
 
-    public List<ManagingKeys.Key> keys() {
-        return Optional.ofNullable(kind()).map(keys::usable).orElse(List.of());
+    public List<ApiKeyService.Key> keys() {
+        return Optional.ofNullable(kind()).map(routeApiKeyService::usable).orElse(List.of());
     }
 
     public String name() {
@@ -119,9 +124,9 @@ public class RouteEditor {
                 minutes().matches("[0-9]{1,9}") ? Integer.parseInt(minutes()) : 0,
                 kind.fields().stream()
                         .collect(Collectors.toMap(RouteField::id, this::valueOf, (first, second) -> first)));
-        return switch (saving.save(here.text("id"), form)) {
-            case SavingRoutes.Saved saved -> shell.go("routes?id=" + saved.id(), "routes.saved");
-            case SavingRoutes.NotSaved not -> {
+        return switch (routeService.save(pageAddress.text("id"), form)) {
+            case RouteService.Saved saved -> shell.go("routes?id=" + saved.id(), "routes.saved");
+            case RouteService.NotSaved not -> {
                 not.faults().forEach(fault -> shell.refuse(sentence(kind, fault)));
                 yield null;
             }
@@ -144,7 +149,7 @@ public class RouteEditor {
     /** Only from a sent form, so that a link cannot fill in another server. */
     private String typedOr(String parameter, Function<Route, String> ofStored, String usual) {
         return FacesContext.getCurrentInstance().isPostback()
-                ? here.text(parameter)
+                ? pageAddress.text(parameter)
                 : stored().map(ofStored).orElse(usual);
     }
 }

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.console.route;
 
-import com.jitrace.app.exchange.route.ManagingRoutes;
 import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.RouteControlService;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteKind;
 import com.jitrace.app.exchange.route.RoutePlace;
 import com.jitrace.app.exchange.route.RouteReceipt;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -27,27 +27,27 @@ public class RoutesPage {
     private @Nullable List<RouteKind> kinds;
     private @Nullable Boolean offered;
     private @Nullable Map<String, Long> failed;
-    private final ManagingRoutes managing;
-    private final Here here;
+    private final RouteControlService routeControlService;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    RoutesPage(ManagingRoutes managing, Here here, Shell shell) {
-        this.managing = managing;
-        this.here = here;
+    RoutesPage(RouteControlService routeControlService, PageAddress pageAddress, Shell shell) {
+        this.routeControlService = routeControlService;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     public boolean isOffered() {
         if (offered == null) {
-            offered = managing.isOffered();
+            offered = routeControlService.isOffered();
         }
         return offered;
     }
 
     public List<Route> routes() {
         if (routes == null) {
-            routes = isOffered() ? managing.all() : List.of();
+            routes = isOffered() ? routeControlService.all() : List.of();
         }
         return routes;
     }
@@ -55,14 +55,14 @@ public class RoutesPage {
     /** The one that the address names. */
     public @Nullable Route chosen() {
         return routes().stream()
-                .filter(route -> route.id().equals(here.text("id")))
+                .filter(route -> route.id().equals(pageAddress.text("id")))
                 .findFirst()
                 .orElse(null);
     }
 
     public List<RouteKind> kinds() {
         if (kinds == null) {
-            kinds = isOffered() ? managing.kinds() : List.of();
+            kinds = isOffered() ? routeControlService.kinds() : List.of();
         }
         return kinds;
     }
@@ -77,7 +77,7 @@ public class RoutesPage {
     }
 
     public String addressOf(Route route) {
-        return (route.place() == RoutePlace.HOOK ? shell.site() : "") + managing.address(route);
+        return (route.place() == RoutePlace.HOOK ? shell.site() : "") + routeControlService.address(route);
     }
 
     /** The end of a text's key. */
@@ -92,7 +92,8 @@ public class RoutesPage {
     }
 
     public RowSource<RouteReceipt> receipts() {
-        return query -> managing.receipts(here.text("id"), here.text("tab").equals("failed"), query);
+        return query -> routeControlService.receipts(
+                pageAddress.text("id"), pageAddress.text("tab").equals("failed"), query);
     }
 
     public String lookOf(RouteReceipt receipt) {
@@ -111,33 +112,34 @@ public class RoutesPage {
     }
 
     public String run(String id) {
-        return back(managing.runNow(id) ? "routes.started" : "routes.gone");
+        return back(routeControlService.runNow(id) ? "routes.started" : "routes.gone");
     }
 
     public String pause(String id) {
-        return back(managing.pause(id) ? "routes.paused" : "routes.gone");
+        return back(routeControlService.pause(id) ? "routes.paused" : "routes.gone");
     }
 
     public String retry(String receipt) {
-        return back(managing.retry(receipt) ? "routes.queued" : "routes.not-queued");
+        return back(routeControlService.retry(receipt) ? "routes.queued" : "routes.not-queued");
     }
 
     public long failedOf(Route route) {
         if (failed == null) {
-            failed = managing.countFailed();
+            failed = routeControlService.countFailed();
         }
         return failed.getOrDefault(route.id(), 0L);
     }
 
     public String dismiss(String id) {
-        return back(managing.dismissFailed(id) ? "captures.dismissed" : "routes.gone");
+        return back(routeControlService.dismissFailed(id) ? "captures.dismissed" : "routes.gone");
     }
 
     public String delete() {
-        return shell.go("routes", managing.delete(here.text("id")) ? "routes.deleted" : "routes.gone");
+        return shell.go(
+                "routes", routeControlService.delete(pageAddress.text("id")) ? "routes.deleted" : "routes.gone");
     }
 
     private String back(String key) {
-        return shell.go("routes?id=" + here.encoded(here.text("id")), key);
+        return shell.go("routes?id=" + pageAddress.encoded(pageAddress.text("id")), key);
     }
 }

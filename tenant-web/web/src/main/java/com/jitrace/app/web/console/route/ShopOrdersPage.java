@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.route;
 
-import com.jitrace.app.exchange.route.order.PackingOrders;
+import com.jitrace.app.exchange.route.order.OrderPackingService;
 import com.jitrace.app.exchange.route.order.ShopOrder;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.listing.ListRows;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.PageWarnings;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
@@ -23,34 +23,35 @@ public class ShopOrdersPage {
     private String codes = "";
     private String region = "";
     private @Nullable List<ShopOrder> chosen;
-    private final PackingOrders packing;
+    private final OrderPackingService orderPackingService;
     private final PageWarnings warnings;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
 
     @Inject
-    ShopOrdersPage(PackingOrders packing, PageWarnings warnings, Here here, Shell shell) {
-        this.packing = packing;
+    ShopOrdersPage(
+            OrderPackingService orderPackingService, PageWarnings warnings, PageAddress pageAddress, Shell shell) {
+        this.orderPackingService = orderPackingService;
         this.warnings = warnings;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     public RowSource<ShopOrder> orders() {
-        return query -> here.text("id").isEmpty()
-                ? packing.page(!here.text("tab").equals("packed"), query)
+        return query -> pageAddress.text("id").isEmpty()
+                ? orderPackingService.page(!pageAddress.text("tab").equals("packed"), query)
                 : ListRows.of(chosen(), query);
     }
 
     private List<ShopOrder> chosen() {
         if (chosen == null) {
-            chosen = packing.find(here.text("id")).stream().toList();
+            chosen = orderPackingService.find(pageAddress.text("id")).stream().toList();
         }
         return chosen;
     }
 
     public boolean isChosen() {
-        return !here.text("id").isEmpty() && !chosen().isEmpty();
+        return !pageAddress.text("id").isEmpty() && !chosen().isEmpty();
     }
 
     public boolean needsRegion() {
@@ -64,14 +65,14 @@ public class ShopOrdersPage {
     }
 
     public @Nullable String pack() {
-        return switch (packing.pack(here.text("id"), Selection.Codes.of(codes), region)) {
-            case PackingOrders.Packed packed -> {
+        return switch (orderPackingService.pack(pageAddress.text("id"), Selection.Codes.of(codes), region)) {
+            case OrderPackingService.Packed packed -> {
                 warnings.keep(packed.sale().findings().stream()
                         .map(finding -> finding.text().in(shell.text().language()))
                         .toList());
                 yield shell.go("orders", "orders.packed");
             }
-            case PackingOrders.NotPacked not -> {
+            case OrderPackingService.NotPacked not -> {
                 not.faults()
                         .forEach(fault -> shell.refuseAt(
                                 fault.code().equals("routes.form.region") ? "region" : "codes",
@@ -82,7 +83,8 @@ public class ShopOrdersPage {
     }
 
     public String dismiss() {
-        return shell.go("orders", packing.dismiss(here.text("id")) ? "orders.dismissed" : "orders.not-open");
+        return shell.go(
+                "orders", orderPackingService.dismiss(pageAddress.text("id")) ? "orders.dismissed" : "orders.not-open");
     }
 
     public String getCodes() {

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.console.site;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.organisation.account.Team;
-import com.jitrace.app.organisation.site.ManagingSites;
+import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.site.Site;
-import com.jitrace.app.organisation.site.StaffingSites;
-import com.jitrace.app.web.console.insight.Phrases;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.organisation.site.SiteService;
+import com.jitrace.app.organisation.site.SiteStaffService;
+import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -21,33 +21,39 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class SiteList {
-    private final ManagingSites managing;
-    private final StaffingSites staffing;
-    private final Phrases phrases;
-    private final Here here;
+    private final SiteService siteService;
+    private final SiteStaffService siteStaffService;
+    private final DisplayTexts displayTexts;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private @Nullable List<Site> all;
-    private @Nullable Map<String, List<Team.Member>> staff;
+    private @Nullable Map<String, List<TeamService.Member>> staff;
 
     @Inject
-    SiteList(ManagingSites managing, StaffingSites staffing, Phrases phrases, Here here, Shell shell) {
-        this.managing = managing;
-        this.staffing = staffing;
-        this.phrases = phrases;
-        this.here = here;
+    SiteList(
+            SiteService siteService,
+            SiteStaffService siteStaffService,
+            DisplayTexts displayTexts,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.siteService = siteService;
+        this.siteStaffService = siteStaffService;
+        this.displayTexts = displayTexts;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
     private List<Site> all() {
         if (all == null) {
-            all = managing.all();
+            all = siteService.all();
         }
         return all;
     }
 
     public List<Site> rows() {
         return all().stream()
-                .filter(site -> here.text("partner").isEmpty() || site.party().equals(here.text("partner")))
+                .filter(site ->
+                        pageAddress.text("partner").isEmpty() || site.party().equals(pageAddress.text("partner")))
                 .sorted(Comparator.comparing(Site::closed)
                         .thenComparing(site -> !site.party().isEmpty()))
                 .toList();
@@ -55,10 +61,10 @@ public class SiteList {
 
     /** The site that the address names, for the dialogs; none or one. */
     public List<Site> chosen() {
-        return here.text("id").isEmpty()
+        return pageAddress.text("id").isEmpty()
                 ? List.of()
                 : all().stream()
-                        .filter(site -> site.id().equals(here.text("id")))
+                        .filter(site -> site.id().equals(pageAddress.text("id")))
                         .toList();
     }
 
@@ -68,25 +74,26 @@ public class SiteList {
 
     /** As the import reads it back. */
     public String regionCode(Site site) {
-        return Areas.onChain(site.region());
+        return AreaHierarchy.onChain(site.region());
     }
 
     /** The partner that runs it, or who listed it; "" for an own site. */
     public String owner(Site site) {
         if (!site.party().isEmpty()) {
-            return phrases.party(site.party());
+            return displayTexts.party(site.party());
         }
         return site.editable() ? "" : shell.say("sites.by-brand");
     }
 
-    public List<Team.Member> staff(Site site) {
+    public List<TeamService.Member> staff(Site site) {
         if (staff == null) {
-            staff = staffing.staff();
+            staff = siteStaffService.staff();
         }
         return staff.getOrDefault(site.id(), List.of());
     }
 
     public String staffNames(Site site) {
-        return phrases.some(staff(site).stream().map(Team.Member::name).toList());
+        return displayTexts.some(
+                staff(site).stream().map(TeamService.Member::name).toList());
     }
 }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.site;
 
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.organisation.site.ManagingSites;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteForm;
+import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.web.console.form.ListMessages;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class SitesPage {
-    private final ManagingSites managing;
+    private final SiteService siteService;
     private final SiteList list;
     private final ListMessages messages;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private String name = "";
     private String region = "";
@@ -31,11 +31,11 @@ public class SitesPage {
     private String kind = Site.Kind.SHOP.name();
 
     @Inject
-    SitesPage(ManagingSites managing, SiteList list, ListMessages messages, Here here, Shell shell) {
-        this.managing = managing;
+    SitesPage(SiteService siteService, SiteList list, ListMessages messages, PageAddress pageAddress, Shell shell) {
+        this.siteService = siteService;
         this.list = list;
         this.messages = messages;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
     }
 
@@ -44,7 +44,7 @@ public class SitesPage {
         for (Site site : list.chosen()) {
             name = site.name();
             kind = site.kind().name();
-            region = Areas.asTyped(site.region(), shell.text().language());
+            region = AreaHierarchy.asTyped(site.region(), shell.text().language());
             city = site.city();
             gln = site.gln();
             link = site.link();
@@ -56,11 +56,11 @@ public class SitesPage {
         return messages.tell(
                 "sites",
                 "sites.saved",
-                managing.save(here.text("id"), new SiteForm(name, kind, region, city, gln, link, partner)));
+                siteService.save(pageAddress.text("id"), new SiteForm(name, kind, region, city, gln, link, partner)));
     }
 
     public @Nullable String close() {
-        return managing.close(here.text("id"))
+        return siteService.close(pageAddress.text("id"))
                 ? shell.go("sites", "sites.closed")
                 : shell.refuse(shell.say("sites.unknown"));
     }

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.console.site;
 
 import com.jitrace.app.geo.Regions;
-import com.jitrace.app.goods.movement.SellingAtShops;
+import com.jitrace.app.goods.movement.ShopSaleService;
 import com.jitrace.app.goods.selection.Selection;
-import com.jitrace.app.web.console.goods.MovementOutcome;
+import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -15,24 +15,25 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class TillPage {
-    private final SellingAtShops selling;
-    private final MovementOutcome outcome;
+    private final ShopSaleService shopSaleService;
+    private final MovementResultMessages movementResultMessages;
     private final Shell shell;
     private String code = "";
     private String returned = "";
     private @Nullable String shop;
 
     @Inject
-    TillPage(SellingAtShops selling, MovementOutcome outcome, Shell shell) {
-        this.selling = selling;
-        this.outcome = outcome;
+    TillPage(ShopSaleService shopSaleService, MovementResultMessages movementResultMessages, Shell shell) {
+        this.shopSaleService = shopSaleService;
+        this.movementResultMessages = movementResultMessages;
         this.shell = shell;
     }
 
     /** Name and place of the person's shop, or "". */
     public String shop() {
         if (shop == null) {
-            shop = selling.shop()
+            shop = shopSaleService
+                    .shop()
                     .map(site -> site.name() + " · "
                             + Regions.withCity(
                                     site.city(), site.region(), shell.text().language()))
@@ -45,11 +46,11 @@ public class TillPage {
     public @Nullable String sell() {
         Selection.Codes scanned = Selection.Codes.of(code);
         code = "";
-        return outcome.tell("sell", "sell", selling.sell(scanned, Optional.empty()));
+        return movementResultMessages.tell("sell", "sell", shopSaleService.sell(scanned, Optional.empty()));
     }
 
     public @Nullable String takeBack() {
-        return outcome.tell("sell", "return", selling.takeBack(Selection.Codes.of(returned)));
+        return movementResultMessages.tell("sell", "return", shopSaleService.takeBack(Selection.Codes.of(returned)));
     }
 
     public String getCode() {

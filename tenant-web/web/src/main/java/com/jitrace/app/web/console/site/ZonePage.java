@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.site;
 
-import com.jitrace.app.organisation.site.ManagingSites;
+import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ZonePage {
     private String zone = "";
-    private final ManagingSites managing;
+    private final SiteService siteService;
     private final Shell shell;
 
     @Inject
-    ZonePage(ManagingSites managing, Shell shell) {
-        this.managing = managing;
+    ZonePage(SiteService siteService, Shell shell) {
+        this.siteService = siteService;
         this.shell = shell;
     }
 
@@ -39,7 +39,7 @@ public class ZonePage {
     }
 
     public @Nullable String save() {
-        return managing.chooseZone(zone)
+        return siteService.chooseZone(zone)
                 ? shell.go("zone", "sites.zone-saved")
                 : shell.refuseAt("zone", shell.say("table.zone-unknown"));
     }

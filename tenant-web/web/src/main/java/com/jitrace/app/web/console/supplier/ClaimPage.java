@@ -1,7 +1,7 @@
 package com.jitrace.app.web.console.supplier;
 
-import com.jitrace.app.supply.quality.AnsweringClaims;
-import com.jitrace.app.supply.quality.Claim;
+import com.jitrace.app.supply.quality.ClaimAnswerService;
+import com.jitrace.app.supply.quality.QualityClaimView;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -14,40 +14,40 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ClaimPage {
     private String words = "";
-    private @Nullable List<Claim> all;
-    private @Nullable List<Claim> named;
+    private @Nullable List<QualityClaimView> all;
+    private @Nullable List<QualityClaimView> named;
 
-    private final AnsweringClaims answering;
+    private final ClaimAnswerService claimAnswerService;
     private final Shell shell;
 
     @Inject
-    ClaimPage(AnsweringClaims answering, Shell shell) {
-        this.answering = answering;
+    ClaimPage(ClaimAnswerService claimAnswerService, Shell shell) {
+        this.claimAnswerService = claimAnswerService;
         this.shell = shell;
     }
 
-    public List<Claim> all() {
+    public List<QualityClaimView> all() {
         if (all == null) {
-            all = answering.all();
+            all = claimAnswerService.all();
         }
         return all;
     }
 
     /** The claim in the address, or none. */
-    public List<Claim> named() {
+    public List<QualityClaimView> named() {
         if (named == null) {
-            named = answering.read(shell.parameter("id")).stream().toList();
+            named = claimAnswerService.read(shell.parameter("id")).stream().toList();
         }
         return named;
     }
 
     public boolean isAnswerable() {
-        return named().stream().anyMatch(Claim::awaitsAnswer);
+        return named().stream().anyMatch(QualityClaimView::awaitsAnswer);
     }
 
     public @Nullable String answer(boolean accepted) {
-        AnsweringClaims.Outcome outcome = answering.answer(shell.parameter("id"), accepted, words);
-        return outcome == AnsweringClaims.Outcome.ANSWERED
+        ClaimAnswerService.Outcome outcome = claimAnswerService.answer(shell.parameter("id"), accepted, words);
+        return outcome == ClaimAnswerService.Outcome.ANSWERED
                 ? shell.go("claim?id=" + named().getFirst().id(), "quality.answer.ANSWERED")
                 : shell.refuse(shell.say("quality.answer." + outcome));
     }

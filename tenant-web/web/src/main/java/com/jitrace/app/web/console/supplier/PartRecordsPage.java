@@ -1,18 +1,18 @@
 package com.jitrace.app.web.console.supplier;
 
-import com.jitrace.app.goods.media.TakingFiles;
-import com.jitrace.app.supply.part.PartFiles;
-import com.jitrace.app.supply.part.Supplying;
+import com.jitrace.app.goods.media.MediaUploadService;
+import com.jitrace.app.supply.part.PartFileService;
+import com.jitrace.app.supply.part.SupplierPartService;
+import com.jitrace.app.supply.registration.PartRegistrationService;
 import com.jitrace.app.supply.registration.RecordProblem;
-import com.jitrace.app.supply.registration.RegisteringParts;
 import com.jitrace.app.supply.specification.Characteristic;
-import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.goods.PlaceField;
-import com.jitrace.app.web.console.input.SentFile;
+import com.jitrace.app.web.console.input.UploadedFormFile;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.console.manufacturer.PartFilesForm;
+import com.jitrace.app.web.console.manufacturer.PartFilesBean;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.model.SelectItem;
@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 public class PartRecordsPage {
     private static final int TEMPLATES_MAX = 5;
 
-    private final Supplying supplying;
-    private final RegisteringParts registering;
+    private final SupplierPartService supplierPartService;
+    private final PartRegistrationService partRegistrationService;
     private final Shell shell;
-    private final PartFiles files;
+    private final PartFileService partFileService;
     private final PlaceField placeField;
 
     private String offer = "";
@@ -48,17 +48,21 @@ public class PartRecordsPage {
     private Map<String, String> values = new HashMap<>();
     private final PlaceForm place = new PlaceForm();
 
-    private @Nullable SentFile paper;
-    private @Nullable List<Supplying.Offer> offers;
-    private @Nullable List<PartFilesForm.Row> drawings;
+    private @Nullable UploadedFormFile paper;
+    private @Nullable List<SupplierPartService.Offer> offers;
+    private @Nullable List<PartFilesBean.Row> drawings;
 
     @Inject
     PartRecordsPage(
-            Supplying supplying, RegisteringParts registering, Shell shell, PartFiles files, PlaceField placeField) {
-        this.supplying = supplying;
-        this.registering = registering;
+            SupplierPartService supplierPartService,
+            PartRegistrationService partRegistrationService,
+            Shell shell,
+            PartFileService partFileService,
+            PlaceField placeField) {
+        this.supplierPartService = supplierPartService;
+        this.partRegistrationService = partRegistrationService;
         this.shell = shell;
-        this.files = files;
+        this.partFileService = partFileService;
         this.placeField = placeField;
     }
 
@@ -69,13 +73,13 @@ public class PartRecordsPage {
         offer = named.matches("[0-9a-f]{32}-[0-9a-f]{32}") ? named : "";
     }
 
-    private static String key(Supplying.Offer one) {
+    private static String key(SupplierPartService.Offer one) {
         return one.party() + "-" + one.part().product();
     }
 
-    private List<Supplying.Offer> offers() {
+    private List<SupplierPartService.Offer> offers() {
         if (offers == null) {
-            offers = supplying.offers();
+            offers = supplierPartService.offers();
         }
         return offers;
     }
@@ -86,12 +90,12 @@ public class PartRecordsPage {
                 .toList();
     }
 
-    private Optional<Supplying.Offer> chosen() {
+    private Optional<SupplierPartService.Offer> chosen() {
         return offers().stream().filter(one -> key(one).equals(offer)).findFirst();
     }
 
     /** The chosen part number, or else the first few. */
-    public List<Supplying.Offer> templateOffers() {
+    public List<SupplierPartService.Offer> templateOffers() {
         return chosen().map(List::of)
                 .orElseGet(() -> offers().stream().limit(TEMPLATES_MAX).toList());
     }
@@ -111,20 +115,21 @@ public class PartRecordsPage {
     }
 
     /** Drawings and documents of the chosen part number. */
-    public List<PartFilesForm.Row> drawings() {
+    public List<PartFilesBean.Row> drawings() {
         if (drawings == null) {
             drawings = chosen().map(this::drawings).orElse(List.of());
         }
         return drawings;
     }
 
-    private List<PartFilesForm.Row> drawings(Supplying.Offer offer) {
+    private List<PartFilesBean.Row> drawings(SupplierPartService.Offer offer) {
         return offer.part().specification().attachments().stream()
-                .map(drawing -> new PartFilesForm.Row(
+                .map(drawing -> new PartFilesBean.Row(
                         drawing.title(),
                         shell.say("part.file." + drawing.kind().name()),
                         drawing.sha256(),
-                        files.findDrawing(offer.party(), offer.part().product(), drawing.sha256())
+                        partFileService
+                                .findDrawing(offer.party(), offer.part().product(), drawing.sha256())
                                 .map(there -> "/console/partfile?hash=" + drawing.sha256() + "&party=" + offer.party()
                                         + "&product=" + offer.part().product())
                                 .orElse("")))
@@ -137,16 +142,16 @@ public class PartRecordsPage {
 
     /** Uploads the certificate, if one was chosen; the record refers to it by its hash. */
     private Optional<String> certificateTrouble() {
-        SentFile chosen = paper;
+        UploadedFormFile chosen = paper;
         if (chosen == null || chosen.getSize() == 0) {
             return Optional.empty();
         }
         try (InputStream in = chosen.getInputStream()) {
-            TakingFiles.Taking taking = files.take(in);
-            if (taking instanceof TakingFiles.NotTaken why) {
+            MediaUploadService.Taking taking = partFileService.take(in);
+            if (taking instanceof MediaUploadService.NotTaken why) {
                 return Optional.of(shell.say(why.reason(), why.megabytesMax()));
             }
-            certificate = ((TakingFiles.Taken) taking).hash();
+            certificate = ((MediaUploadService.Taken) taking).hash();
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(shell.say("part.no-file"));
@@ -161,25 +166,26 @@ public class PartRecordsPage {
         if (refusal.isPresent()) {
             return shell.refuse(refusal.get());
         }
-        Map<String, Measured.Value> measured = new HashMap<>();
+        Map<String, MeasuredValues.Value> measured = new HashMap<>();
         for (Characteristic one : characteristics()) {
             String typed = values.getOrDefault(one.name(), "");
-            if (typed.length() > Measured.Value.CHARACTERS_MAX) {
+            if (typed.length() > MeasuredValues.Value.CHARACTERS_MAX) {
                 return shell.refuse(one.name() + ": " + shell.say("part.fault.VALUE_FORM"));
             }
             if (!typed.isBlank()) {
-                measured.put(one.name(), new Measured.Value(typed.strip(), one.unit()));
+                measured.put(one.name(), new MeasuredValues.Value(typed.strip(), one.unit()));
             }
         }
-        RegisteringParts.Outcome result = registering.register(
-                new RegisteringParts.Made(code, pieces, serial, lot, certificate, new Measured(measured)),
+        PartRegistrationService.Outcome result = partRegistrationService.register(
+                new PartRegistrationService.Made(code, pieces, serial, lot, certificate, new MeasuredValues(measured)),
                 place.where(),
                 withDeviations);
-        if (result instanceof RegisteringParts.NotRegistered not) {
+        if (result instanceof PartRegistrationService.NotRegistered not) {
             not.faults().forEach(this::tell);
             return null;
         }
-        shell.go("partrecords", "part.registered", shell.items(((RegisteringParts.Registered) result).subject()));
+        shell.go(
+                "partrecords", "part.registered", shell.items(((PartRegistrationService.Registered) result).subject()));
         return choose();
     }
 
@@ -261,11 +267,11 @@ public class PartRecordsPage {
         this.withDeviations = withDeviations;
     }
 
-    public @Nullable SentFile getPaper() {
+    public @Nullable UploadedFormFile getPaper() {
         return paper;
     }
 
-    public void setPaper(@Nullable SentFile paper) {
+    public void setPaper(@Nullable UploadedFormFile paper) {
         this.paper = paper;
     }
 }

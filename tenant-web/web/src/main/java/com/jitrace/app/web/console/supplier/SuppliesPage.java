@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.supplier;
 
 import com.jitrace.app.supply.part.CaseLabel;
-import com.jitrace.app.supply.part.DrawingCodes;
-import com.jitrace.app.supply.part.LabellingCases;
+import com.jitrace.app.supply.part.CaseLabelService;
+import com.jitrace.app.supply.part.CodeDrawService;
 import com.jitrace.app.supply.part.PartLabelPrinter;
-import com.jitrace.app.supply.part.Supplying;
+import com.jitrace.app.supply.part.SupplierPartService;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.ExternalContext;
@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class SuppliesPage {
-    private final Supplying supplying;
-    private final DrawingCodes drawing;
+    private final SupplierPartService supplierPartService;
+    private final CodeDrawService codeDrawService;
     private final Shell shell;
-    private final LabellingCases labelling;
+    private final CaseLabelService caseLabelService;
     private final PartLabelPrinter printer;
     private int labelsFrom = 1;
     private @Nullable Map<String, Long> cases;
@@ -35,39 +35,39 @@ public class SuppliesPage {
     private int count = 100;
     private String ref = "";
 
-    private @Nullable List<Supplying.Offer> offers;
-    private @Nullable List<Supplying.Drawn> drawn;
+    private @Nullable List<SupplierPartService.Offer> offers;
+    private @Nullable List<SupplierPartService.Drawn> drawn;
 
     @Inject
     SuppliesPage(
-            Supplying supplying,
-            DrawingCodes drawing,
+            SupplierPartService supplierPartService,
+            CodeDrawService codeDrawService,
             Shell shell,
-            LabellingCases labelling,
+            CaseLabelService caseLabelService,
             PartLabelPrinter printer) {
         this.printer = printer;
-        this.supplying = supplying;
-        this.drawing = drawing;
+        this.supplierPartService = supplierPartService;
+        this.codeDrawService = codeDrawService;
         this.shell = shell;
-        this.labelling = labelling;
+        this.caseLabelService = caseLabelService;
     }
 
-    public List<Supplying.Offer> offers() {
+    public List<SupplierPartService.Offer> offers() {
         if (offers == null) {
-            offers = supplying.offers();
+            offers = supplierPartService.offers();
         }
         return offers;
     }
 
-    public List<Supplying.Drawn> drawn() {
+    public List<SupplierPartService.Drawn> drawn() {
         if (drawn == null) {
-            drawn = supplying.drawn();
+            drawn = supplierPartService.drawn();
         }
         return drawn;
     }
 
     /** State of a draw, and the style of its badge. */
-    public String state(Supplying.Drawn draw) {
+    public String state(SupplierPartService.Drawn draw) {
         return draw.there() ? "final" : draw.givenUp() ? "refused" : "waiting";
     }
 
@@ -81,7 +81,7 @@ public class SuppliesPage {
     /** Draws whose list can be downloaded. */
     public List<SelectItem> lists() {
         return drawn().stream()
-                .filter(Supplying.Drawn::there)
+                .filter(SupplierPartService.Drawn::there)
                 .map(one ->
                         new SelectItem(one.ref(), one.ref() + " · " + one.name() + " · " + shell.number(one.count())))
                 .toList();
@@ -92,24 +92,24 @@ public class SuppliesPage {
         if (named.length != 2) {
             return shell.refuse(shell.say("part.unknown"));
         }
-        DrawingCodes.Outcome result = drawing.draw(named[0], named[1], count);
-        if (result instanceof DrawingCodes.NotDrawn not) {
+        CodeDrawService.Outcome result = codeDrawService.draw(named[0], named[1], count);
+        if (result instanceof CodeDrawService.NotDrawn not) {
             return shell.refuse(shell.say(not.code(), not.argument()));
         }
-        return shell.go("supplies", "part.drawn-done", ((DrawingCodes.Drawn) result).ref(), count);
+        return shell.go("supplies", "part.drawn-done", ((CodeDrawService.Drawn) result).ref(), count);
     }
 
     /** Sends the list of a draw as the answer to this request. */
     public @Nullable String fetch() {
-        DrawingCodes.Fetch result = drawing.fetch(ref);
-        if (result instanceof DrawingCodes.Fetched fetched) {
+        CodeDrawService.Fetch result = codeDrawService.fetch(ref);
+        if (result instanceof CodeDrawService.Fetched fetched) {
             send(
                     fetched.ref() + ".csv",
                     "text/csv; charset=utf-8",
                     fetched.csv().getBytes(StandardCharsets.UTF_8));
             return null;
         }
-        return shell.refuse(shell.say(result instanceof DrawingCodes.NotFetched not ? not.code() : "part.unknown"));
+        return shell.refuse(shell.say(result instanceof CodeDrawService.NotFetched not ? not.code() : "part.unknown"));
     }
 
     /** Sends the labels of a draw as the answer to this request. */
@@ -147,13 +147,14 @@ public class SuppliesPage {
     /** The number of cases of a batch that have not arrived yet. */
     public long cases(String batch) {
         if (cases == null) {
-            cases = labelling.cases().stream().collect(Collectors.groupingBy(CaseLabel::ref, Collectors.counting()));
+            cases = caseLabelService.cases().stream()
+                    .collect(Collectors.groupingBy(CaseLabel::ref, Collectors.counting()));
         }
         return cases.getOrDefault(batch, 0L);
     }
 
     public @Nullable String labels(String batch) {
-        labelling
+        caseLabelService
                 .labels(batch)
                 .ifPresentOrElse(
                         pdf -> send(batch + "-cases.pdf", "application/pdf", pdf),

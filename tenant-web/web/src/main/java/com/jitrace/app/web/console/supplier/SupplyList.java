@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.supplier;
 
-import com.jitrace.app.supply.link.ListingSupplies;
+import com.jitrace.app.supply.link.SupplyListService;
 import com.jitrace.app.supply.link.SupplyShipment;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class SupplyList {
-    private @Nullable List<ListingSupplies.ListedSupply> unfinished;
-    private final ListingSupplies listing;
+    private @Nullable List<SupplyListService.ListedSupply> unfinished;
+    private final SupplyListService supplyListService;
     private final Shell shell;
 
     @Inject
-    SupplyList(ListingSupplies listing, Shell shell) {
-        this.listing = listing;
+    SupplyList(SupplyListService supplyListService, Shell shell) {
+        this.supplyListService = supplyListService;
         this.shell = shell;
     }
 
-    public List<ListingSupplies.ListedSupply> unfinished() {
+    public List<SupplyListService.ListedSupply> unfinished() {
         if (unfinished == null) {
-            unfinished = listing.list(0).stream()
+            unfinished = supplyListService.list(0).stream()
                     .filter(one -> one.shipment().stage() != SupplyShipment.SupplyStage.SHIPPED)
                     .toList();
         }

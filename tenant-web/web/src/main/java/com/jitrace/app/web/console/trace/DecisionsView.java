@@ -2,14 +2,14 @@ package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.assembly.CheckingItems;
-import com.jitrace.app.supply.decision.Decision;
+import com.jitrace.app.supply.assembly.FinalCheckService;
+import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.hold.StandardWords;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
 import com.jitrace.app.supply.receiving.GateScan;
-import com.jitrace.app.supply.receiving.HoldingParts;
-import com.jitrace.app.supply.trace.Node;
+import com.jitrace.app.supply.receiving.PartHoldService;
+import com.jitrace.app.supply.trace.TraceNode;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -27,27 +27,27 @@ public class DecisionsView {
     public record Line(long at, String what, String by, String details) {}
 
     private final DecidedScanQueries decidedScanQueries;
-    private final HoldingParts holds;
-    private final CheckingItems bench;
+    private final PartHoldService partHoldService;
+    private final FinalCheckService finalCheckService;
     private final CurrentUser user;
     private final Shell shell;
 
     @Inject
     DecisionsView(
             DecidedScanQueries decidedScanQueries,
-            HoldingParts holds,
-            CheckingItems bench,
+            PartHoldService partHoldService,
+            FinalCheckService finalCheckService,
             CurrentUser user,
             Shell shell) {
         this.decidedScanQueries = decidedScanQueries;
-        this.holds = holds;
-        this.bench = bench;
+        this.partHoldService = partHoldService;
+        this.finalCheckService = finalCheckService;
         this.user = user;
         this.shell = shell;
     }
 
     /** Oldest first. */
-    List<Line> of(Node.Items item) {
+    List<Line> of(TraceNode.Items item) {
         if (!isReader()) {
             return List.of();
         }
@@ -55,7 +55,7 @@ public class DecisionsView {
         int index = item.items().span().first();
         List<Line> lines = new ArrayList<>();
         decidedScanQueries.about(ref, index).forEach(scan -> lines.add(line(scan)));
-        for (PartHold hold : holds.everOn(item.state().lot(), ref, index)) {
+        for (PartHold hold : partHoldService.everOn(item.state().lot(), ref, index)) {
             lines.add(new Line(
                     hold.placedAt(),
                     shell.say("quality.step.HELD"),
@@ -66,7 +66,8 @@ public class DecisionsView {
                         hold.liftedAt(), shell.say("receiving.lifted"), hold.liftedByName(), hold.liftedWords()));
             }
         }
-        bench.steps(ref, index)
+        finalCheckService
+                .steps(ref, index)
                 .forEach(step -> lines.add(
                         new Line(step.at(), shell.say("assembly.step." + step.kind()), step.byName(), step.words())));
         lines.sort(Comparator.comparingLong(Line::at));
@@ -78,7 +79,7 @@ public class DecisionsView {
     }
 
     private String what(GateScan scan) {
-        if (scan.decision() == Decision.ACCEPT && !scan.overrules().isEmpty()) {
+        if (scan.decision() == GateVerdictKind.ACCEPT && !scan.overrules().isEmpty()) {
             return shell.say("receiving.let-in-by-exception");
         }
         if (scan.awaitsSample()) {

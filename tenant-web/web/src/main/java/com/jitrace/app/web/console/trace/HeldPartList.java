@@ -14,14 +14,14 @@ import jakarta.inject.Named;
 public class HeldPartList {
     private final HeldPartService heldParts;
     private final PartSourceView sources;
-    private final StandingWords words;
+    private final ItemStateWording itemStateWording;
     private final Shell shell;
 
     @Inject
-    HeldPartList(HeldPartService heldParts, PartSourceView sources, StandingWords words, Shell shell) {
+    HeldPartList(HeldPartService heldParts, PartSourceView sources, ItemStateWording itemStateWording, Shell shell) {
         this.heldParts = heldParts;
         this.sources = sources;
-        this.words = words;
+        this.itemStateWording = itemStateWording;
         this.shell = shell;
     }
 
@@ -39,7 +39,7 @@ public class HeldPartList {
 
     public String where(HeldPartService.HeldPart part) {
         return part.builtInto().isEmpty()
-                ? words.withHolder(part.standing())
+                ? itemStateWording.withHolder(part.standing())
                 : shell.say("source.built-into", sources.name(part.builtInto()));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.console.trace;
 
-import com.jitrace.app.insight.stock.KnownLots;
+import com.jitrace.app.insight.stock.LotLabelLookup;
 import com.jitrace.app.text.ItemNumbers;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 public class ItemLot {
     private @Nullable String label;
     private final ItemViewPage page;
-    private final KnownLots lots;
+    private final LotLabelLookup lotLabelLookup;
 
     @Inject
-    ItemLot(ItemViewPage page, KnownLots lots) {
+    ItemLot(ItemViewPage page, LotLabelLookup lotLabelLookup) {
         this.page = page;
-        this.lots = lots;
+        this.lotLabelLookup = lotLabelLookup;
     }
 
     /** Its printed number, or "". */
@@ -26,7 +26,7 @@ public class ItemLot {
         if (label == null) {
             label = page.isItem()
                     ? ItemNumbers.read(page.number())
-                            .flatMap(item -> lots.of(item.ref(), item.first()))
+                            .flatMap(item -> lotLabelLookup.of(item.ref(), item.first()))
                             .orElse("")
                     : "";
         }

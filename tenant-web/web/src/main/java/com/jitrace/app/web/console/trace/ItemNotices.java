@@ -1,13 +1,13 @@
 package com.jitrace.app.web.console.trace;
 
-import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ReportFilter;
+import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.consumer.report.ReportStatus;
-import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.verification.VerdictService;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.goods.delivery.SettlingDeliveries;
+import com.jitrace.app.goods.delivery.DeliverySettlementService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.layout.Shell;
@@ -28,22 +28,22 @@ public class ItemNotices {
      */
     public record Said(String words, String address) {}
 
-    private final Verifying verifying;
-    private final HandlingReports reports;
-    private final SettlingDeliveries deliveries;
+    private final VerdictService verdictService;
+    private final ReportHandlingService reportHandlingService;
+    private final DeliverySettlementService deliverySettlementService;
     private final CurrentUser user;
     private final Shell shell;
 
     @Inject
     ItemNotices(
-            Verifying verifying,
-            HandlingReports reports,
-            SettlingDeliveries deliveries,
+            VerdictService verdictService,
+            ReportHandlingService reportHandlingService,
+            DeliverySettlementService deliverySettlementService,
             CurrentUser user,
             Shell shell) {
-        this.verifying = verifying;
-        this.reports = reports;
-        this.deliveries = deliveries;
+        this.verdictService = verdictService;
+        this.reportHandlingService = reportHandlingService;
+        this.deliverySettlementService = deliverySettlementService;
         this.user = user;
         this.shell = shell;
     }
@@ -53,7 +53,7 @@ public class ItemNotices {
         if (recalled) {
             code.ifPresent(known -> all.add(recall(known)));
         }
-        deliveries.newest().stream()
+        deliverySettlementService.newest().stream()
                 .filter(line -> line.state().isOpen()
                         && line.ref().equals(ref)
                         && line.first() <= index
@@ -65,8 +65,8 @@ public class ItemNotices {
     }
 
     private Said recall(Code code) {
-        Wording words = new Wording(
-                verifying
+        VerdictWording words = new VerdictWording(
+                verdictService
                         .verifyToProve(Optional.empty(), code.value(), CheckLocation.NONE)
                         .verdict(),
                 shell.text());
@@ -77,7 +77,7 @@ public class ItemNotices {
         boolean reads = user.required().has(Role.BRAND_ADMIN) || user.required().has(Role.BRAND_USER);
         return !reads
                 ? List.of()
-                : reports.all(new ReportFilter("", "", "", code.value()), 0).stream()
+                : reportHandlingService.all(new ReportFilter("", "", "", code.value()), 0).stream()
                         .filter(report -> report.status() != ReportStatus.CLOSED
                                 && report.subject().serial().equals(code.value()))
                         .map(report -> new Said(

@@ -2,19 +2,19 @@ package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.LabelText;
-import com.jitrace.app.goods.custody.GoodsAtHand;
-import com.jitrace.app.goods.custody.KnownItem;
-import com.jitrace.app.goods.custody.KnownItems;
+import com.jitrace.app.goods.custody.HeldGoodsService;
+import com.jitrace.app.goods.custody.VisibleItem;
+import com.jitrace.app.goods.custody.VisibleItemService;
 import com.jitrace.app.insight.numbers.OverviewQueries;
-import com.jitrace.app.supply.trace.Origin;
-import com.jitrace.app.supply.trace.Standings;
-import com.jitrace.app.supply.trace.TracingParts;
+import com.jitrace.app.supply.trace.ItemStateCounts;
+import com.jitrace.app.supply.trace.TraceOrigin;
+import com.jitrace.app.supply.trace.TraceService;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
-import com.jitrace.app.sync.readmodel.Owner;
 import com.jitrace.app.sync.readmodel.ReportedSteps;
-import com.jitrace.app.web.console.form.Numbers;
-import com.jitrace.app.web.console.insight.Phrases;
+import com.jitrace.app.web.console.form.ItemNumberConversion;
+import com.jitrace.app.web.console.insight.DisplayTexts;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
 import jakarta.annotation.PostConstruct;
@@ -37,9 +37,9 @@ public class ItemViewPage {
     /** An item by batch and index. Its page does not show the code, which may be a secret still. */
     private static final Pattern NAME = Pattern.compile("([0-9A-Z]{5})/([0-9]{1,8})");
 
-    private final KnownItems items;
-    private final GoodsAtHand goods;
-    private final Phrases phrases;
+    private final VisibleItemService visibleItemService;
+    private final HeldGoodsService heldGoodsService;
+    private final DisplayTexts displayTexts;
     private final Shell shell;
 
     @Inject
@@ -52,40 +52,46 @@ public class ItemViewPage {
     private ItemNotices notices;
 
     @Inject
-    private TracingParts tracing;
+    private TraceService traceService;
 
     @Inject
     private OverviewQueries overviewQueries;
 
     private String code = "";
     private @Nullable List<ItemNotices.Said> said;
-    private @Nullable Optional<KnownItem> item;
-    private @Nullable Optional<Origin.Stretch> located;
+    private @Nullable Optional<VisibleItem> item;
+    private @Nullable Optional<TraceOrigin.Stretch> located;
     private @Nullable List<Step> journey;
-    private @Nullable Optional<GoodsAtHand.UnitView> unit;
+    private @Nullable Optional<HeldGoodsService.UnitView> unit;
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    ItemViewPage(KnownItems items, GoodsAtHand goods, Phrases phrases, Shell shell) {
-        this.items = items;
-        this.goods = goods;
-        this.phrases = phrases;
+    ItemViewPage(
+            VisibleItemService visibleItemService,
+            HeldGoodsService heldGoodsService,
+            DisplayTexts displayTexts,
+            Shell shell) {
+        this.visibleItemService = visibleItemService;
+        this.heldGoodsService = heldGoodsService;
+        this.displayTexts = displayTexts;
         this.shell = shell;
     }
 
     public record Step(String what, String who, String to, String where, long at, String jump) {}
 
-    private Optional<KnownItem> item() {
+    private Optional<VisibleItem> item() {
         if (item == null) {
             Matcher name = NAME.matcher(code);
-            item = name.matches() ? items.find(name.group(1), Integer.parseInt(name.group(2))) : items.find(code);
+            item = name.matches()
+                    ? visibleItemService.find(name.group(1), Integer.parseInt(name.group(2)))
+                    : visibleItemService.find(code);
         }
         return item;
     }
 
-    private Optional<GoodsAtHand.UnitView> unit() {
+    private Optional<HeldGoodsService.UnitView> unit() {
         if (unit == null) {
-            unit = goods.unit(code);
+            unit = heldGoodsService.unit(code);
         }
         return unit;
     }
@@ -105,8 +111,8 @@ public class ItemViewPage {
 
     /** Who the custodian of the record is: the item's holder, its seller, or the last holder of an item that a buyer registered unsold. */
     public String custodianLabel() {
-        boolean unrecorded =
-                item().filter(known -> Owner.isSaleUnrecorded(known.journey())).isPresent();
+        boolean unrecorded = item().filter(known -> ItemOwnership.isSaleUnrecorded(known.journey()))
+                .isPresent();
         return shell.say(!isSold() ? "item.custodian" : unrecorded ? "item.last-holder" : "item.seller");
     }
 
@@ -128,7 +134,7 @@ public class ItemViewPage {
     }
 
     public String place() {
-        return phrases.region(item().map(known -> Standings.place(known.state()))
+        return displayTexts.region(item().map(known -> ItemStateCounts.place(known.state()))
                 .or(() -> unit().map(view -> view.unit().custody().place()))
                 .orElse(""));
     }
@@ -140,17 +146,17 @@ public class ItemViewPage {
     }
 
     public String sscc() {
-        return unit().map(GoodsAtHand.UnitView::sscc).orElse("");
+        return unit().map(HeldGoodsService.UnitView::sscc).orElse("");
     }
 
     public int count() {
-        return unit().map(GoodsAtHand.UnitView::count).orElse(0);
+        return unit().map(HeldGoodsService.UnitView::count).orElse(0);
     }
 
     /** Batch and index of the item; the typed code does not tell them. */
-    private Optional<Origin.Stretch> located() {
+    private Optional<TraceOrigin.Stretch> located() {
         if (located == null) {
-            located = item().flatMap(one -> tracing.find(code))
+            located = item().flatMap(one -> traceService.find(code))
                     .map(origin -> origin.items().get(0));
         }
         return located;
@@ -164,14 +170,15 @@ public class ItemViewPage {
     public String number() {
         return located()
                 .map(one -> one.ref() + " "
-                        + Numbers.of(one.span().first(), one.span().last()))
+                        + ItemNumberConversion.of(one.span().first(), one.span().last()))
                 .orElse("");
     }
 
     /** The SSCC of the unit that contains it, or the unit's id. */
     public String inUnitLabel() {
-        return goods.unit(inUnit())
-                .map(GoodsAtHand.UnitView::sscc)
+        return heldGoodsService
+                .unit(inUnit())
+                .map(HeldGoodsService.UnitView::sscc)
                 .filter(sscc -> !sscc.isEmpty())
                 .orElse(inUnit());
     }
@@ -180,15 +187,15 @@ public class ItemViewPage {
     public List<ItemNotices.Said> notices() {
         if (said == null) {
             said = located()
-                    .map(one ->
-                            notices.of(items.code(code), one.ref(), one.span().first(), isRecalled()))
+                    .map(one -> notices.of(
+                            visibleItemService.code(code), one.ref(), one.span().first(), isRecalled()))
                     .orElse(List.of());
         }
         return said;
     }
 
     public boolean isRecalled() {
-        return item().map(KnownItem::recalled).orElse(false);
+        return item().map(VisibleItem::recalled).orElse(false);
     }
 
     /** Whether the address has the item's code or link, with which the public page and records can be reached. */
@@ -228,7 +235,7 @@ public class ItemViewPage {
                                 ways.what(event),
                                 who(event.author()),
                                 who(event.toParty()),
-                                phrases.region(view.region(event)),
+                                displayTexts.region(view.region(event)),
                                 event.blockTime(),
                                 ""))
                         .toList()))
@@ -245,7 +252,7 @@ public class ItemViewPage {
                             ways.what(journey, i),
                             who(event.author()),
                             event.isToItself() ? "" : who(event.toParty()),
-                            event.region().isEmpty() ? "" : phrases.region(event.region()),
+                            event.region().isEmpty() ? "" : displayTexts.region(event.region()),
                             event.happenedAt(),
                             jumps.getOrDefault(i, ""));
                 })
@@ -253,7 +260,7 @@ public class ItemViewPage {
     }
 
     private String who(String party) {
-        return party.isEmpty() ? "" : phrases.party(party);
+        return party.isEmpty() ? "" : displayTexts.party(party);
     }
 
     public String getCode() {

@@ -2,14 +2,14 @@ package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.part.PartFiles;
-import com.jitrace.app.supply.part.ReadingRecords;
+import com.jitrace.app.supply.part.PartFileService;
+import com.jitrace.app.supply.part.PartRecordViewService;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.SpecificationComparison;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.console.manufacturer.PartFilesForm;
+import com.jitrace.app.web.console.manufacturer.PartFilesBean;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -25,16 +25,21 @@ public class RecordsView {
     private static final Set<Role> READERS =
             Set.of(Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR);
 
-    private final ReadingRecords reading;
-    private final PartFiles files;
+    private final PartRecordViewService partRecordViewService;
+    private final PartFileService partFileService;
     private final TraceNames names;
     private final CurrentUser user;
     private final Shell shell;
 
     @Inject
-    RecordsView(ReadingRecords reading, PartFiles files, TraceNames names, CurrentUser user, Shell shell) {
-        this.reading = reading;
-        this.files = files;
+    RecordsView(
+            PartRecordViewService partRecordViewService,
+            PartFileService partFileService,
+            TraceNames names,
+            CurrentUser user,
+            Shell shell) {
+        this.partRecordViewService = partRecordViewService;
+        this.partFileService = partFileService;
         this.names = names;
         this.user = user;
         this.shell = shell;
@@ -60,7 +65,7 @@ public class RecordsView {
             String entered,
             String serial,
             String lot,
-            List<PartFilesForm.Row> drawings,
+            List<PartFilesBean.Row> drawings,
             String written,
             List<Value> values,
             String commitment,
@@ -73,11 +78,13 @@ public class RecordsView {
 
     List<Row> of(String ref, int index, Optional<PartSource> source) {
         return READERS.stream().anyMatch(user.required()::has)
-                ? reading.of(ref, index).stream().map(row -> row(row, source)).toList()
+                ? partRecordViewService.of(ref, index).stream()
+                        .map(row -> row(row, source))
+                        .toList()
                 : List.of();
     }
 
-    private Row row(ReadingRecords.Row row, Optional<PartSource> source) {
+    private Row row(PartRecordViewService.Row row, Optional<PartSource> source) {
         String author = names.party(row.stored().authorParty());
         String maker = source.map(PartSource::maker).orElse(author);
         String certificate = row.read().record().certificate();
@@ -93,7 +100,7 @@ public class RecordsView {
                 row.stored().serial(),
                 row.stored().lot(),
                 row.drawings().stream()
-                        .map(one -> new PartFilesForm.Row(
+                        .map(one -> new PartFilesBean.Row(
                                 one.title(), shell.say("part.file." + one.kind()), one.sha256(), address(one.sha256())))
                         .toList(),
                 shell.minute(row.stored().writtenAt()),
@@ -104,10 +111,10 @@ public class RecordsView {
     }
 
     private String address(String hash) {
-        return !hash.isEmpty() && files.find(hash).isPresent() ? "/console/partfile?hash=" + hash : "";
+        return !hash.isEmpty() && partFileService.find(hash).isPresent() ? "/console/partfile?hash=" + hash : "";
     }
 
-    private List<Value> values(ReadingRecords.Row row) {
+    private List<Value> values(PartRecordViewService.Row row) {
         List<SpecificationComparison.Deviation> deviations =
                 row.comparison().map(SpecificationComparison::deviations).orElse(List.of());
         List<Value> values = new ArrayList<>();

@@ -4,16 +4,16 @@ import com.jitrace.app.extension.LabelledValue;
 import com.jitrace.app.goods.code.LabelText;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.trace.ImpactSummary;
-import com.jitrace.app.supply.trace.Node;
-import com.jitrace.app.supply.trace.ReadingWarnings;
-import com.jitrace.app.supply.trace.Standings;
+import com.jitrace.app.supply.trace.ItemStateCounts;
 import com.jitrace.app.supply.trace.Trace;
-import com.jitrace.app.supply.trace.TracingParts;
+import com.jitrace.app.supply.trace.TraceNode;
+import com.jitrace.app.supply.trace.TraceService;
+import com.jitrace.app.supply.trace.TraceWarningService;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.web.console.insight.TraceNames;
 import com.jitrace.app.web.console.layout.Shell;
-import com.jitrace.app.web.console.list.Trees;
+import com.jitrace.app.web.console.list.TreeModelFactory;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -35,7 +35,7 @@ public class TracePage {
     private static final String FORWARD = "forward";
     private static final int LINKED_ITEMS_MAX = 8;
 
-    private final TracingParts tracing;
+    private final TraceService traceService;
     private final TraceNames names;
     private final Shell shell;
 
@@ -43,10 +43,10 @@ public class TracePage {
     private RecordsView records;
 
     @Inject
-    private ReachLines lines;
+    private ImpactWording impactWording;
 
     @Inject
-    private StandingWords words;
+    private ItemStateWording itemStateWording;
 
     @Inject
     private WayView ways;
@@ -68,8 +68,8 @@ public class TracePage {
 
     @Inject
     @SuppressWarnings("NullAway.Init")
-    TracePage(TracingParts tracing, TraceNames names, Shell shell) {
-        this.tracing = tracing;
+    TracePage(TraceService traceService, TraceNames names, Shell shell) {
+        this.traceService = traceService;
         this.names = names;
         this.shell = shell;
     }
@@ -86,7 +86,7 @@ public class TracePage {
             String place,
             String bond,
             boolean sealed,
-            ReadingWarnings.Warning warning,
+            TraceWarningService.Warning warning,
             List<String> further) {}
 
     public String of() {
@@ -98,7 +98,7 @@ public class TracePage {
         boolean namesItems = trace().stream()
                 .flatMap(found -> found.nodes().stream())
                 .anyMatch(node -> node.depth() == 0
-                        && node.content() instanceof Node.Items some
+                        && node.content() instanceof TraceNode.Items some
                         && of().startsWith(some.items().ref() + "/"));
         return namesItems ? shell.items(of()) : of();
     }
@@ -126,14 +126,16 @@ public class TracePage {
 
     private Optional<Trace> trace() {
         if (trace == null) {
-            trace = !isAsked() ? Optional.empty() : isForward() ? tracing.readForward(of()) : tracing.readBack(of());
+            trace = !isAsked()
+                    ? Optional.empty()
+                    : isForward() ? traceService.readForward(of()) : traceService.readBack(of());
         }
         return trace;
     }
 
     private Optional<ImpactSummary> reach() {
         if (reach == null) {
-            reach = isAsked() && isForward() ? tracing.readReach(of()) : Optional.empty();
+            reach = isAsked() && isForward() ? traceService.readReach(of()) : Optional.empty();
         }
         return reach;
     }
@@ -157,17 +159,17 @@ public class TracePage {
         return decisions;
     }
 
-    private Optional<Node.Items> start() {
+    private Optional<TraceNode.Items> start() {
         return trace().map(Trace::nodes).orElse(List.of()).stream()
-                .filter(node -> node.depth() == 0 && node.content() instanceof Node.Items)
-                .map(node -> (Node.Items) node.content())
+                .filter(node -> node.depth() == 0 && node.content() instanceof TraceNode.Items)
+                .map(node -> (TraceNode.Items) node.content())
                 .filter(items -> items.count() == 1)
                 .findFirst();
     }
 
     /** The names of the items after the first of a short stop, so that each can be opened. */
-    private static List<String> further(Node node) {
-        return node.depth() > 0 && node.content() instanceof Node.Items stop && stop.count() <= LINKED_ITEMS_MAX
+    private static List<String> further(TraceNode node) {
+        return node.depth() > 0 && node.content() instanceof TraceNode.Items stop && stop.count() <= LINKED_ITEMS_MAX
                 ? IntStream.rangeClosed(
                                 stop.items().span().first() + 1,
                                 stop.items().span().last())
@@ -181,7 +183,7 @@ public class TracePage {
     /** The journey of the item at which the trace starts. */
     public List<Step> way() {
         if (way == null) {
-            List<ItemEvent> told = start().isPresent() ? tracing.readWay(of()) : List.of();
+            List<ItemEvent> told = start().isPresent() ? traceService.readWay(of()) : List.of();
             Map<Integer, String> jumps = ways.jumps(told);
             way = IntStream.range(0, told.size())
                     .mapToObj(i -> new Step(
@@ -198,11 +200,11 @@ public class TracePage {
 
     /** Address of the dossier if the trace starts at one item, else "". */
     public String pack() {
-        List<Node> begins = trace().map(Trace::nodes).orElse(List.of()).stream()
+        List<TraceNode> begins = trace().map(Trace::nodes).orElse(List.of()).stream()
                 .filter(node -> node.before() < 0)
                 .toList();
         return begins.size() == 1
-                        && begins.get(0).content() instanceof Node.Items one
+                        && begins.get(0).content() instanceof TraceNode.Items one
                         && one.items().count() == 1
                 ? "/api/v1/trace/pack?of=" + URLEncoder.encode(one.items().name(), StandardCharsets.UTF_8)
                 : "";
@@ -246,7 +248,7 @@ public class TracePage {
                         row(node).what() + " · " + row(node).state() + " · "
                                 + row(node).bond(),
                         row(node).address(),
-                        node.content() instanceof Node.Sealed,
+                        node.content() instanceof TraceNode.Sealed,
                         !node.together()))
                 .toList();
         return GenealogyDrawing.of(stops, heading(), shell.say("trace.twin"));
@@ -254,16 +256,16 @@ public class TracePage {
 
     public TreeNode<Row> tree() {
         if (tree == null) {
-            tree = Trees.of(rows(), Row::level);
+            tree = TreeModelFactory.of(rows(), Row::level);
         }
         return tree;
     }
 
     /** In the order of the drawing, depth first. */
     private List<Row> rows() {
-        List<Node> nodes = trace().map(Trace::nodes).orElse(List.of());
+        List<TraceNode> nodes = trace().map(Trace::nodes).orElse(List.of());
         List<Row> rows = new ArrayList<>();
-        for (Node node : nodes) {
+        for (TraceNode node : nodes) {
             if (node.before() < 0) {
                 add(nodes, node, rows);
             }
@@ -271,21 +273,21 @@ public class TracePage {
         return rows;
     }
 
-    private void add(List<Node> nodes, Node node, List<Row> rows) {
+    private void add(List<TraceNode> nodes, TraceNode node, List<Row> rows) {
         rows.add(row(node));
-        for (Node other : nodes) {
+        for (TraceNode other : nodes) {
             if (other.before() == node.id()) {
                 add(nodes, other, rows);
             }
         }
     }
 
-    private Row row(Node node) {
+    private Row row(TraceNode node) {
         return rowsByNode.computeIfAbsent(node.id(), first -> newRow(node));
     }
 
-    private Row newRow(Node node) {
-        Node.Items items = node.content() instanceof Node.Items known ? known : null;
+    private Row newRow(TraceNode node) {
+        TraceNode.Items items = node.content() instanceof TraceNode.Items known ? known : null;
         return new Row(
                 node.depth() + 1,
                 label(node),
@@ -293,26 +295,26 @@ public class TracePage {
                 amount(node).orElseGet(() -> shell.number(node.content().count())),
                 state(node),
                 items == null ? "" : source(items),
-                items != null ? items.lot() : node.content() instanceof Node.Pieces pieces ? pieces.lot() : "",
-                items == null ? "" : names.place(items.standings().common(Standings.Standing::place)),
+                items != null ? items.lot() : node.content() instanceof TraceNode.Pieces pieces ? pieces.lot() : "",
+                items == null ? "" : names.place(items.standings().common(ItemStateCounts.Standing::place)),
                 bond(node),
-                node.content() instanceof Node.Sealed,
-                words.warning(trace().orElseThrow(), node),
+                node.content() instanceof TraceNode.Sealed,
+                itemStateWording.warning(trace().orElseThrow(), node),
                 further(node));
     }
 
-    private String source(Node.Items items) {
+    private String source(TraceNode.Items items) {
         return sources.find(items.items().ref(), items.items().span().first())
                 .map(part -> items.count() > 1 ? part.in(shell.text()) : sources.describe(part))
                 .orElseGet(() -> items.maker().isEmpty() ? "" : shell.say("source.made", names.party(items.maker())));
     }
 
-    private static Optional<String> amount(Node node) {
-        return node.content() instanceof Node.Pieces pieces ? pieces.amount() : Optional.empty();
+    private static Optional<String> amount(TraceNode node) {
+        return node.content() instanceof TraceNode.Pieces pieces ? pieces.amount() : Optional.empty();
     }
 
-    private String label(Node node) {
-        if (node.content() instanceof Node.Items items) {
+    private String label(TraceNode node) {
+        if (node.content() instanceof TraceNode.Items items) {
             // the others of a short stop follow with links of their own
             Optional<PartSource> first = sources.find(
                             items.items().ref(), items.items().span().first())
@@ -320,25 +322,25 @@ public class TracePage {
             return first.map(PartSource::label)
                             .orElseGet(() -> shell.items(items.items().name()))
                     + (items.product().isEmpty() ? "" : " " + items.product());
-        } else if (node.content() instanceof Node.Pieces pieces) {
+        } else if (node.content() instanceof TraceNode.Pieces pieces) {
             return pieces.product().isEmpty() ? pieces.lot() : pieces.product();
         }
         return shell.say("trace.sealed");
     }
 
-    private String state(Node node) {
-        if (node.content() instanceof Node.Items items) {
-            return words.of(items.standings());
+    private String state(TraceNode node) {
+        if (node.content() instanceof TraceNode.Items items) {
+            return itemStateWording.of(items.standings());
         }
-        return node.content() instanceof Node.Pieces ? shell.say("trace.counted") : "";
+        return node.content() instanceof TraceNode.Pieces ? shell.say("trace.counted") : "";
     }
 
     /** The entries that connected the stop to the previous one and separated them. */
-    private String bond(Node node) {
+    private String bond(TraceNode node) {
         if (node.in().leaf() == 0 && node.out().leaf() == 0) {
             return "";
         }
-        boolean sealed = node.content() instanceof Node.Sealed;
+        boolean sealed = node.content() instanceof TraceNode.Sealed;
         String in = node.in().leaf() == 0 ? "" : deed("trace.in", node.in(), sealed);
         return node.together() ? in : (in + " " + deed("trace.out", node.out(), sealed)).trim();
     }
@@ -347,16 +349,16 @@ public class TracePage {
         return shell.say(key, shell.minute(deed.time()), sealed ? "" : names.party(deed.author()));
     }
 
-    private String address(Node node) {
-        return node.content() instanceof Node.Items items && node.depth() > 0
+    private String address(TraceNode node) {
+        return node.content() instanceof TraceNode.Items items && node.depth() > 0
                 ? "/console/trace.xhtml?way=" + (isForward() ? FORWARD : "back") + "&of="
                         + URLEncoder.encode(
                                 items.items().ref() + "/" + items.items().span().first(), StandardCharsets.UTF_8)
                 : "";
     }
 
-    public List<ReachLines.Line> lines() {
-        return reach().map(lines::of).orElse(List.of());
+    public List<ImpactWording.Line> lines() {
+        return reach().map(impactWording::of).orElse(List.of());
     }
 
     public boolean isCut() {

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.extension.LabelledValue;
-import com.jitrace.app.extension.OfferingSteps;
+import com.jitrace.app.extension.PackStepService;
 import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.supply.source.PartSource;
-import com.jitrace.app.supply.trace.ReadingObservations;
+import com.jitrace.app.supply.trace.ObservationService;
 import com.jitrace.app.sync.readmodel.ItemEvent;
 import com.jitrace.app.sync.readmodel.ReportedSteps;
 import com.jitrace.app.sync.readmodel.UnitEvent;
@@ -27,30 +27,30 @@ public class WayView {
     private static final String OBSERVE = "observe";
 
     private final TraceNames names;
-    private final ReadingObservations observations;
-    private final OfferingSteps packSteps;
+    private final ObservationService observationService;
+    private final PackStepService packStepService;
     private final PartSourceView sources;
     private final Shell shell;
 
     @Inject
     WayView(
             TraceNames names,
-            ReadingObservations observations,
-            OfferingSteps packSteps,
+            ObservationService observationService,
+            PackStepService packStepService,
             PartSourceView sources,
             Shell shell) {
         this.sources = sources;
-        this.packSteps = packSteps;
+        this.packStepService = packStepService;
         this.names = names;
-        this.observations = observations;
+        this.observationService = observationService;
         this.shell = shell;
     }
 
     /** What happened, with the values of industry packs. */
     String what(List<ItemEvent> way, int index) {
         Language language = shell.text().language();
-        Optional<OfferingSteps.StoredStep> stored = packSteps.stored(way.get(index), language);
-        return stored.flatMap(OfferingSteps.StoredStep::label)
+        Optional<PackStepService.StoredStep> stored = packStepService.stored(way.get(index), language);
+        return stored.flatMap(PackStepService.StoredStep::label)
                         .map(label -> label.in(language))
                         .or(() -> ofSupplier(way, index))
                         .orElseGet(() -> movement(way, index))
@@ -62,9 +62,9 @@ public class WayView {
 
     /** The labels and hashes of a step's files. */
     List<LabelledValue> files(ItemEvent step) {
-        return packSteps
+        return packStepService
                 .stored(step, shell.text().language())
-                .map(OfferingSteps.StoredStep::files)
+                .map(PackStepService.StoredStep::files)
                 .orElse(List.of());
     }
 
@@ -129,7 +129,7 @@ public class WayView {
 
     /** Other programs can write kinds of observations for which there are no words here. */
     public String act(String act, long leaf) {
-        Optional<String> kind = act.equals(OBSERVE) ? observations.read(leaf) : Optional.empty();
+        Optional<String> kind = act.equals(OBSERVE) ? observationService.read(leaf) : Optional.empty();
         return kind.map(code -> shell.text().has("observed." + code)
                         ? shell.say("observed." + code)
                         : shell.say("way.observed", code))

@@ -14,7 +14,7 @@ import com.jitrace.app.text.ItemNumbers;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.flow.WayMap;
 import com.jitrace.app.web.console.insight.TraceNames;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.console.list.RowSource;
 import jakarta.enterprise.context.RequestScoped;
@@ -38,15 +38,16 @@ public class TransportsPage {
 
     private final TransportQueries transportQueries;
     private final TraceNames names;
-    private final Here here;
+    private final PageAddress pageAddress;
     private final Shell shell;
     private final Clock clock;
 
     @Inject
-    TransportsPage(TransportQueries transportQueries, TraceNames names, Here here, Shell shell, Clock clock) {
+    TransportsPage(
+            TransportQueries transportQueries, TraceNames names, PageAddress pageAddress, Shell shell, Clock clock) {
         this.transportQueries = transportQueries;
         this.names = names;
-        this.here = here;
+        this.pageAddress = pageAddress;
         this.shell = shell;
         this.clock = clock;
     }
@@ -63,7 +64,8 @@ public class TransportsPage {
     /** The one that the address names, or none. */
     public List<TransportQueries.TransportWay> chosen() {
         if (chosen == null) {
-            chosen = transportQueries.readWay(here.text("transport")).stream().toList();
+            chosen = transportQueries.readWay(pageAddress.text("transport")).stream()
+                    .toList();
         }
         return chosen;
     }

@@ -1,18 +1,19 @@
 package com.jitrace.app.web.publicpage.prooflink;
 
-import com.jitrace.app.consumer.ownership.ShowingOwnership;
-import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.ownership.OwnershipProofService;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Wording;
-import com.jitrace.app.goods.catalogue.Translation;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.consumer.verification.VerdictWording;
+import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.web.publicpage.MediaServlet;
 import java.util.List;
 
 /** The data of a proof link's page. It does not show the code: a listing must not be enough to copy the label. */
-public record ProofLinkPage(ShowingOwnership.OpenLink link, Wording wording, String digits) {
+public record ProofLinkPage(OwnershipProofService.OpenLink link, VerdictWording wording, String digits) {
     /** Whether the item's state comes before what the owner says. */
     public boolean warned() {
-        return wording.verdict().state() != State.SOLD || wording.colour().equals("red");
+        return wording.verdict().state() != VerdictState.SOLD
+                || wording.colour().equals("red");
     }
 
     public String colour() {
@@ -67,7 +68,7 @@ public record ProofLinkPage(ShowingOwnership.OpenLink link, Wording wording, Str
         return wording.day(link.request().notAfter());
     }
 
-    public List<Translation> product() {
+    public List<ProductTexts> product() {
         return wording.verdict().productAsReleased().map(sheet -> sheet.words(wording.text())).stream()
                 .toList();
     }

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.publicpage.prooflink;
 
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
-import com.jitrace.app.consumer.ownership.ShowingOwnership;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.ownership.OwnershipProofService;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -34,22 +34,22 @@ public class ProofLinkServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
     private static final int FOUR_DIGITS = 10_000;
 
-    private final transient ShowingOwnership showing;
+    private final transient OwnershipProofService ownershipProofService;
     private final transient RandomGenerator random;
     private final transient Templates templates;
     private final long salt;
 
     @Inject
-    public ProofLinkServlet(ShowingOwnership showing, RandomGenerator random, Templates templates) {
+    public ProofLinkServlet(OwnershipProofService ownershipProofService, RandomGenerator random, Templates templates) {
         this.templates = templates;
-        this.showing = showing;
+        this.ownershipProofService = ownershipProofService;
         this.random = random;
         this.salt = random.nextLong();
     }
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        Optional<ShowingOwnership.OpenLink> link = showing.find(
+        Optional<OwnershipProofService.OpenLink> link = ownershipProofService.find(
                 Objects.requireNonNullElse(request.getPathInfo(), "/").substring(1));
         Language language = ItemServlet.chosen(request);
         String digits = Optional.ofNullable(request.getParameter("digits"))
@@ -70,14 +70,15 @@ public class ProofLinkServlet extends HttpServlet {
             return;
         }
         List<ProofLinkPage> links = link
-                .map(open -> new ProofLinkPage(open, new Wording(open.item().verdict(), Texts.in(language)), digits))
+                .map(open ->
+                        new ProofLinkPage(open, new VerdictWording(open.item().verdict(), Texts.in(language)), digits))
                 .stream()
                 .toList();
         templates.answer("own.jte", Map.of("text", Texts.in(language), "links", links), request, response);
     }
 
     /** The same for one visitor within the hour, so that a reload does not change the digits that they have told the seller. */
-    private int digitsOf(HttpServletRequest request, Optional<ShowingOwnership.OpenLink> link) {
+    private int digitsOf(HttpServletRequest request, Optional<OwnershipProofService.OpenLink> link) {
         long hour =
                 link.map(open -> Duration.ofMillis(open.item().now()).toHours()).orElse(0L);
         String visitor = salt + " " + hour + " " + request.getPathInfo() + " " + ClientAddress.of(request) + " "
@@ -89,7 +90,7 @@ public class ProofLinkServlet extends HttpServlet {
                 FOUR_DIGITS);
     }
 
-    private static JsonObjectBuilder json(ShowingOwnership.OpenLink link, String digits, Language language) {
+    private static JsonObjectBuilder json(OwnershipProofService.OpenLink link, String digits, Language language) {
         JsonObjectBuilder json = OwnableItemJson.of(link.item(), language)
                 .add("for", link.request().subject())
                 .add("notAfter", link.request().notAfter())

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.publicpage.script;
 
 import com.jitrace.app.consumer.verification.CityText;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Countries;
-import com.jitrace.app.geo.Divisions;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.Language;
@@ -27,7 +27,7 @@ public class PlacesServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String area = Objects.requireNonNullElse(request.getParameter("area"), "");
-        if (!Areas.known(area) && !Divisions.known(area)) {
+        if (!AreaHierarchy.known(area) && !AdministrativeDivisions.known(area)) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
             return;
         }
@@ -53,7 +53,7 @@ public class PlacesServlet extends HttpServlet {
 
     private static JsonObject place(String area, String name) {
         return JsonFactory.object()
-                .add("region", Areas.onChain(Areas.region(area)))
+                .add("region", AreaHierarchy.onChain(AreaHierarchy.region(area)))
                 .add("city", CityText.of(area))
                 .add("name", name)
                 .build();

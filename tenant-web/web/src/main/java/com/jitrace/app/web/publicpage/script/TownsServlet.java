@@ -1,7 +1,7 @@
 package com.jitrace.app.web.publicpage.script;
 
 import com.jitrace.app.geo.Countries;
-import com.jitrace.app.geo.Towns;
+import com.jitrace.app.geo.NearestTownFinder;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -40,21 +40,22 @@ public class TownsServlet extends HttpServlet {
 
     /** First {@code tolerance TAB reach} in km, then for each city {@code code TAB latitudes TAB longitudes}, in hundredths of a degree. */
     private static byte[] lines(String country) {
-        StringBuilder lines = new StringBuilder(Towns.TOLERANCE_KILOMETRES + "\t" + Towns.REACH_KILOMETRES);
-        List<Towns.Town> all = country.isEmpty() ? List.of() : Towns.of(country);
+        StringBuilder lines =
+                new StringBuilder(NearestTownFinder.TOLERANCE_KILOMETRES + "\t" + NearestTownFinder.REACH_KILOMETRES);
+        List<NearestTownFinder.Town> all = country.isEmpty() ? List.of() : NearestTownFinder.of(country);
         all.stream()
-                .sorted(Comparator.comparingDouble(Towns.Town::latitude))
-                .collect(Collectors.groupingBy(Towns.Town::city, TreeMap::new, Collectors.toList()))
+                .sorted(Comparator.comparingDouble(NearestTownFinder.Town::latitude))
+                .collect(Collectors.groupingBy(NearestTownFinder.Town::city, TreeMap::new, Collectors.toList()))
                 .forEach((city, towns) -> lines.append('\n')
                         .append(String.join(
                                 "\t",
                                 city,
-                                column(towns, Towns.Town::latitude),
-                                column(towns, Towns.Town::longitude))));
+                                column(towns, NearestTownFinder.Town::latitude),
+                                column(towns, NearestTownFinder.Town::longitude))));
         return lines.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String column(List<Towns.Town> towns, ToDoubleFunction<Towns.Town> degrees) {
+    private static String column(List<NearestTownFinder.Town> towns, ToDoubleFunction<NearestTownFinder.Town> degrees) {
         return RegionCellsServlet.differences(towns.stream()
                 .map(town -> (int) Math.round(degrees.applyAsDouble(town) * PARTS_PER_DEGREE))
                 .toList());

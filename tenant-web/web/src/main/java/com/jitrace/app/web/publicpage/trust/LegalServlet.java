@@ -1,8 +1,8 @@
 package com.jitrace.app.web.publicpage.trust;
 
 import com.jitrace.app.governance.legal.LegalKind;
+import com.jitrace.app.governance.legal.LegalPageService;
 import com.jitrace.app.governance.legal.LegalText;
-import com.jitrace.app.governance.legal.PublishingLegalPages;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.publicpage.ItemServlet;
 import com.jitrace.app.web.template.Templates;
@@ -21,12 +21,12 @@ import java.util.Optional;
 public class LegalServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    private final transient PublishingLegalPages pages;
+    private final transient LegalPageService legalPageService;
     private final transient Templates templates;
 
     @Inject
-    public LegalServlet(PublishingLegalPages pages, Templates templates) {
-        this.pages = pages;
+    public LegalServlet(LegalPageService legalPageService, Templates templates) {
+        this.legalPageService = legalPageService;
         this.templates = templates;
     }
 
@@ -34,7 +34,7 @@ public class LegalServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Texts text = ItemServlet.consoleTexts(request);
         String id = Objects.requireNonNullElse(request.getPathInfo(), "/").substring(1);
-        Optional<LegalText> page = LegalKind.withId(id).flatMap(kind -> pages.find(kind, text.language()));
+        Optional<LegalText> page = LegalKind.withId(id).flatMap(kind -> legalPageService.find(kind, text.language()));
         response.setHeader("Vary", "Accept-Language");
         if (page.isEmpty() && !id.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage.trust;
 
-import com.jitrace.app.governance.customer.PublicLicences;
+import com.jitrace.app.governance.customer.PublicLicenceService;
 import com.jitrace.app.governance.legal.LegalText;
 import com.jitrace.app.sync.chainstatus.PublicChainFacts;
 import com.jitrace.chain.gateway.NetworkState;
@@ -17,7 +17,7 @@ public record TrustPage(
         NetworkState network,
         List<PublicChainFacts.BlockLine> blocks,
         Optional<LegalText> runners,
-        Optional<PublicLicences.LicencePage> licences,
+        Optional<PublicLicenceService.LicencePage> licences,
         int number,
         String checkerHash,
         String javaCheckerHash) {}

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.publicpage.trust;
 
 import com.jitrace.app.consumer.checker.CheckerFiles;
-import com.jitrace.app.governance.customer.PublicLicences;
+import com.jitrace.app.governance.customer.PublicLicenceService;
 import com.jitrace.app.governance.legal.LegalKind;
-import com.jitrace.app.governance.legal.PublishingLegalPages;
+import com.jitrace.app.governance.legal.LegalPageService;
 import com.jitrace.app.sync.chainstatus.PublicChainFacts;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.publicpage.ItemServlet;
@@ -29,21 +29,21 @@ public class TrustServlet extends HttpServlet {
     private final byte[] javaChecker = CheckerFiles.read(CheckerFiles.JAVA_PROGRAM);
     private final String javaCheckerHash = Hash.over(javaChecker).hex();
     private final transient PublicChainFacts facts;
-    private final transient PublicLicences licences;
-    private final transient PublishingLegalPages legal;
+    private final transient PublicLicenceService publicLicenceService;
+    private final transient LegalPageService legalPageService;
     private final transient ReadInterface chain;
     private final transient Templates templates;
 
     @Inject
     public TrustServlet(
             PublicChainFacts facts,
-            PublicLicences licences,
-            PublishingLegalPages legal,
+            PublicLicenceService publicLicenceService,
+            LegalPageService legalPageService,
             ReadInterface chain,
             Templates templates) {
         this.facts = facts;
-        this.licences = licences;
-        this.legal = legal;
+        this.publicLicenceService = publicLicenceService;
+        this.legalPageService = legalPageService;
         this.chain = chain;
         this.templates = templates;
     }
@@ -73,8 +73,8 @@ public class TrustServlet extends HttpServlet {
         TrustPage page = new TrustPage(
                 facts.network(),
                 facts.newestBlocks(),
-                legal.find(LegalKind.VALIDATORS, text.language()),
-                chain.isClosed() ? Optional.empty() : Optional.of(licences.page(number)),
+                legalPageService.find(LegalKind.VALIDATORS, text.language()),
+                chain.isClosed() ? Optional.empty() : Optional.of(publicLicenceService.page(number)),
                 number,
                 Hash.over(checker).hex(),
                 javaCheckerHash);

@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -40,17 +40,17 @@ public class AlertsResource {
             operationId = "listAlerts",
             summary = "List alerts",
             description = "Open ones the strongest first, decided ones the newest first.")
-    @APIResponseSchema(AlertAnswer[].class)
+    @APIResponseSchema(AlertResponse[].class)
     public Response list(
             @Parameter(description = "open or decided") @QueryParam("state") @DefaultValue("open") String state,
             @Parameter(description = "Only this kind") @QueryParam("kind") @DefaultValue("") String kind,
             @Parameter(description = "Only those that name this party") @QueryParam("partner") @DefaultValue("")
                     String partner,
-            @BeanParam Slice slice,
+            @BeanParam PageParameters slice,
             @BeanParam AnswerLanguage language) {
         boolean open = state.equals("open");
         if (!open && !state.equals("decided")) {
-            throw Requests.refuse("FIELD_FORM", "The parameter \"state\" must be open or decided.");
+            throw RequestValidation.refuse("FIELD_FORM", "The parameter \"state\" must be open or decided.");
         }
         AlertFilter filter = new AlertFilter(
                 open,
@@ -62,7 +62,7 @@ public class AlertsResource {
         return slice.list(
                 AlertQueries.ROWS_MAX,
                 offset -> alertQueries.list(filter, offset, AlertQueries.ROWS_MAX),
-                alert -> AlertAnswer.of(alert, Texts.in(language.chosen())));
+                alert -> AlertResponse.of(alert, Texts.in(language.chosen())));
     }
 
     private static Optional<AlertKind> kind(String name) {
@@ -70,7 +70,7 @@ public class AlertsResource {
                 .filter(one -> one.name().equals(name))
                 .findFirst();
         if (kind.isEmpty() && !name.isEmpty()) {
-            throw Requests.refuse(
+            throw RequestValidation.refuse(
                     "FIELD_FORM", "The parameter \"kind\" must be one of " + List.of(AlertKind.values()) + ".");
         }
         return kind;
@@ -79,11 +79,11 @@ public class AlertsResource {
     @GET
     @Path("{id}")
     @Operation(operationId = "getAlert", summary = "Read an alert")
-    public AlertAnswer one(@PathParam("id") String id, @BeanParam AnswerLanguage language) {
+    public AlertResponse one(@PathParam("id") String id, @BeanParam AnswerLanguage language) {
         return Optional.of(id)
                 .filter(digits -> digits.matches("[0-9]{1,18}"))
                 .flatMap(digits -> alertQueries.find(Long.parseLong(digits)))
-                .map(alert -> AlertAnswer.of(alert, Texts.in(language.chosen())))
-                .orElseThrow(Requests::notFound);
+                .map(alert -> AlertResponse.of(alert, Texts.in(language.chosen())))
+                .orElseThrow(RequestValidation::notFound);
     }
 }

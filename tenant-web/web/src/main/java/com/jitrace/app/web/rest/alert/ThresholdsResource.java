@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.alert;
 
-import com.jitrace.app.channel.detection.ChoosingThresholds;
 import com.jitrace.app.channel.detection.ThresholdDryRun;
-import com.jitrace.app.consumer.scananalysis.Thresholds;
+import com.jitrace.app.channel.detection.ThresholdService;
+import com.jitrace.app.consumer.scananalysis.AlertThresholds;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -40,7 +40,7 @@ public class ThresholdsResource {
 
             @Schema(description = "Their least share; 1 to 80")
             int divertedPercent) {
-        static ThresholdValues of(Thresholds saved) {
+        static ThresholdValues of(AlertThresholds saved) {
             return new ThresholdValues(
                     saved.alertPoints(),
                     saved.amberPoints(),
@@ -49,11 +49,12 @@ public class ThresholdsResource {
                     saved.divertedPercent());
         }
 
-        Thresholds valid() {
-            Thresholds thresholds = new Thresholds(alertPoints, amberPoints, redByHand, divertedItems, divertedPercent);
+        AlertThresholds valid() {
+            AlertThresholds thresholds =
+                    new AlertThresholds(alertPoints, amberPoints, redByHand, divertedItems, divertedPercent);
             if (!thresholds.faults().isEmpty()) {
                 String field = thresholds.faults().getFirst();
-                throw Requests.refuse(
+                throw RequestValidation.refuse(
                         "FIELD_FORM",
                         "The field \"" + field + "\" is out of range. "
                                 + Texts.in(Language.ENGLISH).say("thresholds.range." + field));
@@ -88,13 +89,13 @@ public class ThresholdsResource {
             @Schema(description = "ALERT, AMBER or RED") String level) {}
 
     @Inject
-    private ChoosingThresholds choosing;
+    private ThresholdService thresholdService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "getThresholds", summary = "Read the thresholds of alerts")
     public ThresholdValues read() {
-        return ThresholdValues.of(choosing.read());
+        return ThresholdValues.of(thresholdService.read());
     }
 
     @POST
@@ -104,7 +105,7 @@ public class ThresholdsResource {
             1,000 items and 1 to 80 percent. A change applies to each code from its next check.\
             """)
     public ThresholdValues save(ThresholdValues values) {
-        choosing.save(values.valid());
+        thresholdService.save(values.valid());
         return values;
     }
 
@@ -113,7 +114,7 @@ public class ThresholdsResource {
     @Consumes("application/json")
     @Operation(operationId = "tryThresholds", summary = "Try thresholds on the brand's own checks")
     public ThresholdTrial dryRun(ThresholdValues values) {
-        ThresholdDryRun run = choosing.dryRun(values.valid());
+        ThresholdDryRun run = thresholdService.dryRun(values.valid());
         return new ThresholdTrial(
                 run.items(),
                 run.checkedItems(),

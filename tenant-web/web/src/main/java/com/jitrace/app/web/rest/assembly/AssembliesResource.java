@@ -3,16 +3,16 @@ package com.jitrace.app.web.rest.assembly;
 import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.assembly.AsBuilt;
-import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.supply.assembly.Bill;
-import com.jitrace.app.supply.assembly.DesigningProducts;
-import com.jitrace.app.supply.part.Tracing;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.supply.assembly.BillOfMaterialService;
+import com.jitrace.app.supply.part.TracingMode;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.rest.assembly.AssemblyFields.CountedPieces;
 import com.jitrace.app.web.rest.assembly.BenchRequest.AssemblyRequest;
 import com.jitrace.app.web.rest.assembly.BenchRequest.PartRemovalRequest;
@@ -55,7 +55,7 @@ public class AssembliesResource {
     public record AssemblyComparison(
             boolean complete,
             List<ComparedBillLine> lines,
-            @Schema(description = "Why it cannot be built") List<Answers.Fault> troubles,
+            @Schema(description = "Why it cannot be built") List<RestResponses.Fault> troubles,
 
             @Schema(description = "The parts that were taken out of a sold item before")
             Optional<List<String>> used) {}
@@ -63,7 +63,7 @@ public class AssembliesResource {
     public record ComparedBillLine(
             @Schema(description = "The part number's id") String part,
             long quantity,
-            Tracing tracing,
+            TracingMode tracing,
             boolean shown,
 
             @Schema(description = "Pieces that are in the item already")
@@ -120,7 +120,7 @@ public class AssembliesResource {
     public record BillLine(
             @Schema(description = "The part number's id") String part,
             long quantity,
-            Tracing tracing,
+            TracingMode tracing,
 
             @Schema(description = "Whether the product's page shows these parts")
             boolean shown,
@@ -142,80 +142,81 @@ public class AssembliesResource {
     }
 
     @Inject
-    private AssemblingItems assembling;
+    private AssemblyService assemblyService;
 
     @Inject
-    private DesigningProducts designing;
+    private BillOfMaterialService billOfMaterialService;
 
     @POST
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "assembleItem", summary = "Build parts into an item")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response assemble(AssemblyRequest request) {
-        return Answers.recorded(
-                assembling.assemble(request.scanned(), request.whole().orElse(true), request.where()));
+        return RestResponses.recorded(
+                assemblyService.assemble(request.scanned(), request.whole().orElse(true), request.where()));
     }
 
     @POST
     @Path("comparisons")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "compareAssembly",
             summary = "Compare parts with the bill of material",
             description = "Records nothing.")
     public AssemblyComparison compare(AssemblyComparisonRequest request) {
-        AsBuilt built = assembling.compare(request.scanned(), request.whole().orElse(true));
+        AsBuilt built =
+                assemblyService.compare(request.scanned(), request.whole().orElse(true));
         return new AssemblyComparison(
                 built.complete(),
                 built.lines().stream().map(ComparedBillLine::of).toList(),
                 built.refusals().stream()
-                        .map(refusal -> Answers.Fault.of(refusal.subject(), refusal))
+                        .map(refusal -> RestResponses.Fault.of(refusal.subject(), refusal))
                         .toList(),
-                Answers.unlessEmpty(built.used()));
+                RestResponses.unlessEmpty(built.used()));
     }
 
     @POST
     @Path("removals")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "removeParts",
             summary = "Take parts out of an item",
             description = "The holder of the item then holds them.")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response takeOut(PartRemovalRequest request) {
-        return Answers.recorded(assembling.takeOut(request.scanned(), request.where()));
+        return RestResponses.recorded(assemblyService.takeOut(request.scanned(), request.where()));
     }
 
     @POST
     @Path("scraps")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "scrapItems", summary = "Scrap items", description = "This is final.")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response scrap(ScrapRequest request) {
-        return Answers.recorded(
-                assembling.scrap(request.codes(), request.reason().orElse(""), request.where()));
+        return RestResponses.recorded(
+                assemblyService.scrap(request.codes(), request.reason().orElse(""), request.where()));
     }
 
     @POST
     @Path("stock")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "countPieces", summary = "Count pieces in, out or over to a partner", description = """
             `amount` may name a related unit, as in `2.5 kg` for grams. `1,500` is refused, because it has two \
             meanings. `quantity` is whole units; entries on the chain count thousandths of a material's unit.\
             """)
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response count(PieceCountRequest request) {
         AssemblyRecorder.Flow flow = request.pieces();
-        return Answers.recorded(
+        return RestResponses.recorded(
                 request.lot().isPresent()
-                        ? assembling.count(
-                                Requests.organisation(Requests.text(request.brand(), "brand")),
+                        ? assemblyService.count(
+                                RequestValidation.organisation(RequestValidation.text(request.brand(), "brand")),
                                 request.lot().get(),
                                 flow,
                                 request.where())
-                        : assembling.count(
-                                Requests.text(request.product(), "product"),
-                                Requests.text(request.label(), "label"),
+                        : assemblyService.count(
+                                RequestValidation.text(request.product(), "product"),
+                                RequestValidation.text(request.label(), "label"),
                                 flow,
                                 request.where()));
     }
@@ -225,7 +226,7 @@ public class AssembliesResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listCountedPieces", summary = "List the counted pieces in stock, by lot")
     public List<PieceBalance> stock() {
-        return assembling.stock().stream()
+        return assemblyService.stock().stream()
                 .map(one -> new PieceBalance(
                         one.lot(),
                         one.label(),
@@ -241,23 +242,24 @@ public class AssembliesResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "getBillOfMaterial", summary = "Get a product's newest bill of material")
     public BillAnswer bill(@PathParam("product") String product) {
-        return designing.find(product).map(BillAnswer::of).orElseThrow(Requests::notFound);
+        return billOfMaterialService.find(product).map(BillAnswer::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
     @Path("bills/{product}")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "saveBillOfMaterial", summary = "Save a new version of a bill of material")
     @APIResponseSchema(value = BillAnswer.class, responseCode = "201")
     public Response design(@PathParam("product") String product, BillRequest request) {
-        return switch (designing.save(product, request.billLines(designing::unit))) {
-            case DesigningProducts.Saved saved ->
+        return switch (billOfMaterialService.save(product, request.billLines(billOfMaterialService::unit))) {
+            case BillOfMaterialService.Saved saved ->
                 Response.status(Response.Status.CREATED)
                         .entity(BillAnswer.of(saved.bill()))
                         .build();
-            case DesigningProducts.NotSaved not ->
-                Answers.refused("NOT_SAVED", "Nothing was saved", List.of(Answers.Fault.of(product, not.code())));
+            case BillOfMaterialService.NotSaved not ->
+                RestResponses.refused(
+                        "NOT_SAVED", "Nothing was saved", List.of(RestResponses.Fault.of(product, not.code())));
         };
     }
 }

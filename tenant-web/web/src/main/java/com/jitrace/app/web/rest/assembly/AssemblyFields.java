@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.goods.recording.AssemblyRecorder;
-import com.jitrace.app.supply.assembly.AssemblingItems;
+import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.supply.assembly.Bill;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.validation.constraints.Max;
 import java.util.List;
 import java.util.Optional;
@@ -29,16 +29,16 @@ public interface AssemblyFields {
             @Schema(description = "In place of quantity, like 35.5 or 0.25 kg")
             Optional<String> amount) {
         private AssemblyRecorder.Amount read() {
-            if ((amount.isEmpty() && Requests.whole(quantity, "quantity") == 0) || lot.isBlank()) {
-                throw Requests.refuse("COUNTED", "Counted pieces have a lot and a quantity from 1.");
+            if ((amount.isEmpty() && RequestValidation.whole(quantity, "quantity") == 0) || lot.isBlank()) {
+                throw RequestValidation.refuse("COUNTED", "Counted pieces have a lot and a quantity from 1.");
             }
             return amount.map(typed -> AssemblyRecorder.Amount.of(lot, typed))
                     .orElseGet(() -> new AssemblyRecorder.Amount(lot, quantity.orElseThrow()));
         }
     }
 
-    default AssemblingItems.Scanned scanned() {
-        return new AssemblingItems.Scanned(
+    default AssemblyService.Scanned scanned() {
+        return new AssemblyService.Scanned(
                 item(),
                 parts().orElse(List.of()),
                 counted().orElse(List.of()).stream().map(CountedPieces::read).toList());

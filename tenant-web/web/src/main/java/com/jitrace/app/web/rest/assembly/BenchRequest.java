@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.assembly;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.PlaceFields;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.assembly.AssemblyFields.CountedPieces;
 import com.jitrace.chain.entry.Stock;
 import jakarta.validation.Valid;
@@ -83,13 +83,13 @@ public sealed interface BenchRequest extends PlaceFields, HasAlternatives {
                 if (way.name().equals(flow.toUpperCase(Locale.ROOT))) {
                     return new AssemblyRecorder.Flow(
                             way,
-                            amount.isPresent() ? 0 : Requests.whole(quantity, "quantity"),
+                            amount.isPresent() ? 0 : RequestValidation.whole(quantity, "quantity"),
                             to,
                             amount.orElse(""),
                             expires.orElse(""));
                 }
             }
-            throw Requests.refuse("FLOW", "The flow must be IN, OUT or OVER.");
+            throw RequestValidation.refuse("FLOW", "The flow must be IN, OUT or OVER.");
         }
     }
 

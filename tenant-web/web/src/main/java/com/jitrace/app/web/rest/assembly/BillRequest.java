@@ -2,10 +2,10 @@ package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.supply.assembly.Bill;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import java.util.List;
@@ -33,15 +33,16 @@ public record BillRequest(@Schema(description = "Up to 500") Optional<List<@Vali
             @Schema(description = "Whether the product's page shows these parts; false if left out")
             Optional<Boolean> shown) {
         private Bill.Line line(MaterialUnit unit) {
-            String typed =
-                    amount.orElseGet(() -> Requests.whole(quantity, "quantity").toString());
-            Optional<Tracing> named = Tracing.named(tracing);
+            String typed = amount.orElseGet(
+                    () -> RequestValidation.whole(quantity, "quantity").toString());
+            Optional<TracingMode> named = TracingMode.named(tracing);
             if (typed.equals("0") || named.isEmpty()) {
-                throw Requests.refuse("LINE", "A line has a quantity from 1 and the tracing PIECE, LOT or NONE.");
+                throw RequestValidation.refuse(
+                        "LINE", "A line has a quantity from 1 and the tracing PIECE, LOT or NONE.");
             }
             return Bill.Line.read(part, unit, typed, tolerance.orElse(""), named.get())
-                    .orElseThrow(() ->
-                            Requests.refuse("LINE", Texts.in(Language.ENGLISH).say("material.amount-form")))
+                    .orElseThrow(() -> RequestValidation.refuse(
+                            "LINE", Texts.in(Language.ENGLISH).say("material.amount-form")))
                     .shown(shown.orElse(false));
         }
     }

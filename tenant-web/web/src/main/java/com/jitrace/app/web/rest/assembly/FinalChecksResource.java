@@ -1,16 +1,16 @@
 package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.extension.OwnRules;
-import com.jitrace.app.goods.movement.Ruling;
+import com.jitrace.app.goods.movement.MovementRuling;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.supply.assembly.CheckingItems;
+import com.jitrace.app.supply.assembly.FinalCheckService;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.FindingAnswer;
+import com.jitrace.app.web.rest.FindingResponse;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -41,13 +41,13 @@ public class FinalChecksResource {
             @Schema(description = "A remark of up to 300 characters")
             Optional<String> words) {}
 
-    public record FinalCheckFindings(List<FindingAnswer> findings) {}
+    public record FinalCheckFindings(List<FindingResponse> findings) {}
 
     @Inject
-    private CheckingItems checking;
+    private FinalCheckService finalCheckService;
 
     @POST
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "recordFinalCheck",
             summary = "Record the final check of built items",
@@ -58,21 +58,22 @@ public class FinalChecksResource {
             description = "The items may leave, but one of the brand's own rules warns",
             content = @Content(schema = @Schema(implementation = FinalCheckFindings.class)))
     public Response check(FinalCheckRequest request, @BeanParam AnswerLanguage language) {
-        Ruling ruling = checking.release(request.codes(), request.words().orElse(""));
+        MovementRuling ruling =
+                finalCheckService.release(request.codes(), request.words().orElse(""));
         // a program that was written before own rules expects 204 whatever a pack finds
         if (ruling.refusals().isEmpty()
                 && ruling.findings().stream().anyMatch(finding -> finding.pack().equals(OwnRules.PACK))) {
             return Response.ok(new FinalCheckFindings(ruling.findings().stream()
-                            .map(finding -> FindingAnswer.of(finding, language.chosen()))
+                            .map(finding -> FindingResponse.of(finding, language.chosen()))
                             .toList()))
                     .build();
         }
-        List<Answers.Fault> faults = ruling.refusals().stream()
-                .map(refusal -> new Answers.Fault(
+        List<RestResponses.Fault> faults = ruling.refusals().stream()
+                .map(refusal -> new RestResponses.Fault(
                         refusal.subject(), refusal.publicCode(), refusal.sentence(Texts.in(Language.ENGLISH))))
                 .toList();
         return faults.isEmpty()
                 ? Response.noContent().build()
-                : Answers.refused("NOT_CHECKED", "Nothing was recorded", faults);
+                : RestResponses.refused("NOT_CHECKED", "Nothing was recorded", faults);
     }
 }

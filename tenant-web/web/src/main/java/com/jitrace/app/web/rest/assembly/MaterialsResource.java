@@ -2,11 +2,11 @@ package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.goods.lot.MaterialUnit;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.supply.assembly.MeasuringMaterials;
+import com.jitrace.app.supply.assembly.MaterialService;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -31,27 +31,27 @@ public class MaterialsResource {
             @Schema(description = "The product's id") String product, MaterialUnit unit) {}
 
     @Inject
-    private MeasuringMaterials measuring;
+    private MaterialService materialService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listMaterials", summary = "List materials and their units")
     public List<UnitOfMaterial> all() {
-        return measuring.all().stream()
+        return materialService.all().stream()
                 .map(one -> new UnitOfMaterial(one.product(), one.unit()))
                 .toList();
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CATALOGUE)
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @Operation(
             operationId = "setMaterialUnit",
             summary = "Set a material's unit",
             description = "Before it has a lot or is on a bill.")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response set(UnitOfMaterial request) {
-        List<FieldFault> faults = measuring.setUnit(request.product(), request.unit());
-        return faults.isEmpty() ? Response.noContent().build() : ListAnswer.refused(faults);
+        List<FieldFault> faults = materialService.setUnit(request.product(), request.unit());
+        return faults.isEmpty() ? Response.noContent().build() : ListResponse.refused(faults);
     }
 }

@@ -2,13 +2,13 @@ package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.dossier.MakingDossiers;
+import com.jitrace.app.supply.dossier.DossierService;
 import com.jitrace.app.supply.source.PartSourceReader;
-import com.jitrace.app.supply.trace.ListingAffectedItems;
+import com.jitrace.app.supply.trace.AffectedItemListService;
 import com.jitrace.app.supply.trace.Trace;
-import com.jitrace.app.supply.trace.TracingParts;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.supply.trace.TraceService;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -61,36 +61,36 @@ public class TraceResource {
     }
 
     @Inject
-    private TracingParts tracing;
+    private TraceService traceService;
 
     @Inject
     private PartSourceReader sources;
 
     @Inject
-    private MakingDossiers packs;
+    private DossierService dossierService;
 
     @Inject
-    private ListingAffectedItems affected;
+    private AffectedItemListService affectedItemListService;
 
     @GET
     @Path("back")
     @Operation(operationId = "traceBack", summary = "Trace back to parts and makers")
     public TraceAnswer back(@QueryParam("of") @Parameter(required = true, description = GOODS) @Nullable String of) {
-        return TraceAnswer.of(tracing.readBack(named(of)).orElseThrow(Requests::notFound), sources);
+        return TraceAnswer.of(traceService.readBack(named(of)).orElseThrow(RequestValidation::notFound), sources);
     }
 
     @GET
     @Path("forward")
     @Operation(operationId = "traceForward", summary = "Trace forward to what contains it")
     public TraceAnswer forward(@QueryParam("of") @Parameter(required = true, description = GOODS) @Nullable String of) {
-        return TraceAnswer.of(tracing.readForward(named(of)).orElseThrow(Requests::notFound), sources);
+        return TraceAnswer.of(traceService.readForward(named(of)).orElseThrow(RequestValidation::notFound), sources);
     }
 
     @GET
     @Path("reach")
     @Operation(operationId = "getTraceReach", summary = "Count how far goods have spread")
     public TraceReach reach(@QueryParam("of") @Parameter(required = true, description = GOODS) @Nullable String of) {
-        return TraceReach.of(tracing.readReach(named(of)).orElseThrow(Requests::notFound));
+        return TraceReach.of(traceService.readReach(named(of)).orElseThrow(RequestValidation::notFound));
     }
 
     @GET
@@ -105,13 +105,16 @@ public class TraceResource {
             description = "One row for each item",
             content = @Content(mediaType = "text/csv"))
     public Response affected(@QueryParam("of") @Parameter(required = true, description = GOODS) @Nullable String of) {
-        return affected.csv(tracing.find(named(of)).orElseThrow(Requests::notFound))
+        return affectedItemListService
+                .csv(traceService.find(named(of)).orElseThrow(RequestValidation::notFound))
                 .map(TraceResource::download)
-                .orElseGet(() -> Answers.refused(
-                        "NOT_LISTED", "No list was made", List.of(Answers.Fault.of("of", "trace.affected-too-many"))));
+                .orElseGet(() -> RestResponses.refused(
+                        "NOT_LISTED",
+                        "No list was made",
+                        List.of(RestResponses.Fault.of("of", "trace.affected-too-many"))));
     }
 
-    private static Response download(ListingAffectedItems.AffectedTable table) {
+    private static Response download(AffectedItemListService.AffectedTable table) {
         StreamingOutput content = bytes -> {
             Writer out = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8));
             // spreadsheets read UTF-8 only after this mark
@@ -138,23 +141,24 @@ public class TraceResource {
                     @Parameter(required = true, description = "An item: its code, link or name like 7F3KQ/12")
                     @Nullable
                     String of) {
-        MakingDossiers.Outcome outcome = packs.read(named(of));
-        if (outcome instanceof MakingDossiers.Made made) {
+        DossierService.Outcome outcome = dossierService.read(named(of));
+        if (outcome instanceof DossierService.Made made) {
             return Response.ok(made.zip().content(), "application/zip")
                     .header("Content-Length", made.zip().bytes())
                     .header("Content-Disposition", "attachment; filename=\"" + made.name() + "\"")
                     .header("Cache-Control", "no-store")
                     .build();
         }
-        if (outcome instanceof MakingDossiers.NotMade not) {
-            return Answers.refused("NOT_PACKED", "No pack was made", List.of(Answers.Fault.of("of", not.code())));
+        if (outcome instanceof DossierService.NotMade not) {
+            return RestResponses.refused(
+                    "NOT_PACKED", "No pack was made", List.of(RestResponses.Fault.of("of", not.code())));
         }
-        throw Requests.notFound();
+        throw RequestValidation.notFound();
     }
 
     private static String named(@Nullable String of) {
         if (of == null || of.isBlank()) {
-            throw Requests.refuse("FIELD_MISSING", "The parameter \"of\" is missing.");
+            throw RequestValidation.refuse("FIELD_MISSING", "The parameter \"of\" is missing.");
         }
         return of;
     }

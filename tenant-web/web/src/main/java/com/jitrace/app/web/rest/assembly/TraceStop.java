@@ -3,8 +3,8 @@ package com.jitrace.app.web.rest.assembly;
 import com.jitrace.app.supply.part.EnteredBy;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
-import com.jitrace.app.supply.trace.Node;
-import com.jitrace.app.supply.trace.Standings;
+import com.jitrace.app.supply.trace.ItemStateCounts;
+import com.jitrace.app.supply.trace.TraceNode;
 import com.jitrace.app.sync.readmodel.PartUse;
 import com.jitrace.app.sync.readmodel.Run;
 import java.util.List;
@@ -80,7 +80,7 @@ public record TraceStop(
     }
 
     public record TraceState(String status, String custodian, String addressee, String place, long count) {
-        static List<TraceState> of(Standings standings) {
+        static List<TraceState> of(ItemStateCounts standings) {
             return standings.all().stream()
                     .map(one ->
                             new TraceState(one.status(), one.custodian(), one.addressee(), one.place(), one.items()))
@@ -104,12 +104,13 @@ public record TraceStop(
         }
     }
 
-    static TraceStop of(Node node, PartSourceReader sources) {
-        boolean sealed = node.content() instanceof Node.Sealed;
-        Optional<Node.Items> items = node.content() instanceof Node.Items some ? Optional.of(some) : Optional.empty();
-        Optional<Node.Pieces> pieces =
-                node.content() instanceof Node.Pieces some ? Optional.of(some) : Optional.empty();
-        Optional<Standings> standings = items.map(Node.Items::standings);
+    static TraceStop of(TraceNode node, PartSourceReader sources) {
+        boolean sealed = node.content() instanceof TraceNode.Sealed;
+        Optional<TraceNode.Items> items =
+                node.content() instanceof TraceNode.Items some ? Optional.of(some) : Optional.empty();
+        Optional<TraceNode.Pieces> pieces =
+                node.content() instanceof TraceNode.Pieces some ? Optional.of(some) : Optional.empty();
+        Optional<ItemStateCounts> standings = items.map(TraceNode.Items::standings);
         return new TraceStop(
                 node.id(),
                 node.before(),
@@ -118,19 +119,19 @@ public record TraceStop(
                 sealed,
                 node.together(),
                 items.map(some -> some.items().name()),
-                items.map(Node.Items::product).or(() -> pieces.map(Node.Pieces::product)),
-                items.map(Node.Items::lot).or(() -> pieces.map(Node.Pieces::lot)),
-                standings.map(all -> all.common(Standings.Standing::status)),
-                standings.map(all -> all.common(Standings.Standing::custodian)),
-                standings.map(all -> all.common(Standings.Standing::addressee)),
-                standings.map(all -> all.common(Standings.Standing::place)),
+                items.map(TraceNode.Items::product).or(() -> pieces.map(TraceNode.Pieces::product)),
+                items.map(TraceNode.Items::lot).or(() -> pieces.map(TraceNode.Pieces::lot)),
+                standings.map(all -> all.common(ItemStateCounts.Standing::status)),
+                standings.map(all -> all.common(ItemStateCounts.Standing::custodian)),
+                standings.map(all -> all.common(ItemStateCounts.Standing::addressee)),
+                standings.map(all -> all.common(ItemStateCounts.Standing::place)),
                 standings.map(TraceState::of),
-                items.map(Node.Items::maker),
-                items.map(Node.Items::records),
+                items.map(TraceNode.Items::maker),
+                items.map(TraceNode.Items::records),
                 TraceEntry.of(node.in(), sealed),
                 TraceEntry.of(node.out(), sealed),
-                pieces.flatMap(Node.Pieces::amount),
-                items.map(Node.Items::items)
+                pieces.flatMap(TraceNode.Pieces::amount),
+                items.map(TraceNode.Items::items)
                         .flatMap(some ->
                                 sources
                                         .read(

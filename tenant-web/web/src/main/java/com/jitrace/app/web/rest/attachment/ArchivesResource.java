@@ -3,10 +3,10 @@ package com.jitrace.app.web.rest.attachment;
 import com.jitrace.app.goods.media.ArchiveEntry;
 import com.jitrace.app.goods.media.ArchiveService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.text.Translated;
-import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.text.BilingualText;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -44,7 +44,7 @@ public class ArchivesResource {
             return new ArchivedFile(
                     entry.name(),
                     Optional.of(entry.hash()).filter(hash -> !hash.isEmpty()),
-                    entry.refusal().map(Translated::english));
+                    entry.refusal().map(BilingualText::english));
         }
     }
 
@@ -53,7 +53,7 @@ public class ArchivesResource {
 
     @POST
     @Consumes(MediaType.WILDCARD)
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 50)
     @Operation(
             operationId = "uploadArchive",
@@ -77,7 +77,7 @@ public class ArchivesResource {
                                 stored.entries().stream().map(ArchivedFile::of).toList()))
                         .build();
             case ArchiveService.Refused refused ->
-                Answers.notImported(refused.why().key(), refused.why());
+                RestResponses.notImported(refused.why().key(), refused.why());
         };
     }
 }

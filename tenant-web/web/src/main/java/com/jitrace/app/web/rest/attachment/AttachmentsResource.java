@@ -1,21 +1,21 @@
 package com.jitrace.app.web.rest.attachment;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.supply.attachment.AttachmentAccess;
 import com.jitrace.app.supply.attachment.AttachmentImporter;
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.attachment.AttachmentRequest;
 import com.jitrace.app.supply.attachment.AttachmentService;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -88,7 +88,7 @@ public class AttachmentsResource {
     private AttachmentAccess access;
 
     @Inject
-    private ImportingAtOnce importing;
+    private DirectImportService directImportService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.AUDITOR})
@@ -96,16 +96,16 @@ public class AttachmentsResource {
             operationId = "listAttachments",
             summary = "List attached files",
             description = "Newest first, with the withdrawn ones. A supplier gets those that it attached.")
-    @APIResponseSchema(value = AttachmentAnswer[].class, responseCode = "200")
+    @APIResponseSchema(value = AttachmentResponse[].class, responseCode = "200")
     public Response list(
             @QueryParam("party") @DefaultValue("") @Parameter(description = AttachmentParameters.PARTY) String party,
-            @BeanParam Slice slice) {
+            @BeanParam PageParameters slice) {
         return slice.list(
                 ROWS_MAX,
                 offset -> attachmentReader
                         .page(party, ListQuery.skipping(offset).upTo(ROWS_MAX))
                         .rows(),
-                AttachmentAnswer::of);
+                AttachmentResponse::of);
     }
 
     @GET
@@ -124,7 +124,7 @@ public class AttachmentsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "attachFile",
             summary = "Attach a file to items, a lot or a heat",
@@ -133,15 +133,15 @@ public class AttachmentsResource {
             {"kind": "en10204", "sha256": "4db1fc615cf473bc37dfc807977633aceb8cd7fb0c833bb5d73c024907e657ba",
             "heat": "H4711"}
             """))
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response attach(AttachmentBody body) {
         if (Stream.of(body.codes(), body.heat(), body.lot())
                         .filter(Optional::isPresent)
                         .count()
                 > 1) {
-            return ListAnswer.of(ListOutcome.NotStored.of("codes", "attachment.no-subject"));
+            return ListResponse.of(SaveResult.NotStored.of("codes", "attachment.no-subject"));
         }
-        return ListAnswer.of(attachmentService.attach(
+        return ListResponse.of(attachmentService.attach(
                 body.party().orElse(""),
                 new AttachmentRequest(
                         0,
@@ -157,8 +157,8 @@ public class AttachmentsResource {
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.CAPTURE)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "importAttachments", summary = "Attach the files that a sheet names", description = """
             The columns are file, kind, code, heat, supplier, lot and gtin.
@@ -178,24 +178,24 @@ public class AttachmentsResource {
             `certificate` then has file names. The brand gets these certificates when the parts are shipped. Its \
             column for the heat is read as the lot. If the sheet has both, the preview asks which counts.\
             """)
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response take(
             @BeanParam AttachmentParameters said,
             @BeanParam ArchiveParameter archive,
             @BeanParam ColumnParameters columns,
             byte[] file) {
-        return ListAnswer.of(importing.take(
+        return ListResponse.of(directImportService.take(
                 columns.in(AttachmentImporter.KIND, archive.in(said.options())), file, Integer.MAX_VALUE));
     }
 
     @DELETE
     @Path("{id}")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "withdrawAttachment", summary = "Withdraw an attached file")
     public void withdraw(@PathParam("id") String id) {
         if (!attachmentService.withdraw(id)) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
     }
 }

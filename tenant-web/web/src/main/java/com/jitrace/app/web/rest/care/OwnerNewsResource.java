@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.care;
 
-import com.jitrace.app.consumer.message.SendingBrandNews;
+import com.jitrace.app.consumer.message.BrandNewsService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Languages;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -44,12 +44,12 @@ public class OwnerNewsResource {
             @Schema(description = "Milliseconds since 1970") long sentAt) {}
 
     @Inject
-    private SendingBrandNews news;
+    private BrandNewsService brandNewsService;
 
     @GET
     @Operation(operationId = "listOwnerNews", summary = "List the latest news to owners")
     public List<SentOwnerNews> newest() {
-        return news.newest().stream()
+        return brandNewsService.newest().stream()
                 .map(one -> new SentOwnerNews(one.title(), one.text(), one.recipients(), one.sentAt()))
                 .toList();
     }
@@ -60,8 +60,8 @@ public class OwnerNewsResource {
     public void send(OwnerNewsRequest request) {
         Optional<Language> language = request.language()
                 .map(tag -> Languages.ofConsumer(tag)
-                        .orElseThrow(() -> Requests.wrongForm("language", "a tag like fr or zh-CN")));
-        CareAnswers.requireDone(news.send(
-                new SendingBrandNews.NewsDraft(request.product(), language, request.title(), request.text())));
+                        .orElseThrow(() -> RequestValidation.wrongForm("language", "a tag like fr or zh-CN")));
+        CareResponses.requireDone(brandNewsService.send(
+                new BrandNewsService.NewsDraft(request.product(), language, request.title(), request.text())));
     }
 }

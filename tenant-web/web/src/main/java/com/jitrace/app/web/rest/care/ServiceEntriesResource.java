@@ -1,20 +1,20 @@
 package com.jitrace.app.web.rest.care;
 
-import com.jitrace.app.consumer.service.ReplacingParts;
+import com.jitrace.app.consumer.service.PartReplacementService;
+import com.jitrace.app.consumer.service.ServiceBookService;
 import com.jitrace.app.consumer.service.ServiceEntry;
 import com.jitrace.app.consumer.service.WorkshopSaleService;
-import com.jitrace.app.consumer.service.WritingServiceBooks;
 import com.jitrace.app.extension.PackFinding;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.assembly.PartSwap;
-import com.jitrace.app.supply.assembly.SwappingParts;
+import com.jitrace.app.supply.assembly.PartSwapRecorder;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.FindingAnswer;
+import com.jitrace.app.web.rest.FindingResponse;
 import com.jitrace.app.web.rest.PlaceFields;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -63,25 +63,25 @@ public class ServiceEntriesResource {
             @Schema(description = "What becomes of the item's recall")
             PartSwap.RecallAfterSwap recall,
 
-            Optional<List<FindingAnswer>> findings,
+            Optional<List<FindingResponse>> findings,
 
             @Schema(description = "Present if the old part was inside a bought part")
             Optional<Boolean> inside) {
         static PartReplaced of(PartSwap.RecallAfterSwap recall, List<PackFinding> findings, Optional<Boolean> inside) {
             return new PartReplaced(
                     recall,
-                    Answers.unlessEmpty(findings.stream()
-                            .map(finding -> FindingAnswer.of(finding, Language.ENGLISH))
+                    RestResponses.unlessEmpty(findings.stream()
+                            .map(finding -> FindingResponse.of(finding, Language.ENGLISH))
                             .toList()),
                     inside);
         }
     }
 
     @Inject
-    private ReplacingParts replacing;
+    private PartReplacementService partReplacementService;
 
     @Inject
-    private WritingServiceBooks books;
+    private ServiceBookService serviceBookService;
 
     @Inject
     private WorkshopSaleService sales;
@@ -93,7 +93,8 @@ public class ServiceEntriesResource {
             summary = "Write into an item's service book",
             description = "The same entry again changes nothing.")
     public void write(ServiceEntryRequest request) {
-        CareAnswers.requireDone(books.write(request.code(), request.kind(), day(request.day()), request.words()));
+        CareResponses.requireDone(
+                serviceBookService.write(request.code(), request.kind(), day(request.day()), request.words()));
     }
 
     @POST
@@ -109,10 +110,11 @@ public class ServiceEntriesResource {
             cannot replace a part of it.\
             """)
     public void reportSale(WorkshopSale request) {
-        CareAnswers.requireDone(sales.report(
+        CareResponses.requireDone(sales.report(
                 request.code(),
                 request.where()
-                        .orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH.")),
+                        .orElseThrow(
+                                () -> RequestValidation.refuse("PLACE", "A sale needs \"region\", for example DE-HH.")),
                 day(request.day())));
     }
 
@@ -121,7 +123,7 @@ public class ServiceEntriesResource {
     @Consumes("application/json")
     @Operation(operationId = "withdrawServiceEntry", summary = "Withdraw a service entry")
     public void withdraw(ServiceWithdrawal request) {
-        CareAnswers.requireDone(books.withdraw(request.code(), request.id()));
+        CareResponses.requireDone(serviceBookService.withdraw(request.code(), request.id()));
     }
 
     @POST
@@ -141,14 +143,15 @@ public class ServiceEntriesResource {
             """)
     @APIResponseSchema(value = PartReplaced.class, responseCode = "200")
     public Response replace(PartReplacement request) {
-        return switch (replacing.replace(request.code(), request.oldPart(), request.newPart())) {
-            case SwappingParts.Swapped swapped ->
+        return switch (partReplacementService.replace(request.code(), request.oldPart(), request.newPart())) {
+            case PartSwapRecorder.Swapped swapped ->
                 Response.ok(PartReplaced.of(swapped.recall(), swapped.findings(), Optional.empty()))
                         .build();
-            case SwappingParts.SwappedInside inside ->
+            case PartSwapRecorder.SwappedInside inside ->
                 Response.ok(PartReplaced.of(inside.recall(), inside.findings(), Optional.of(true)))
                         .build();
-            case SwappingParts.NotSwapped not -> Answers.recorded(new Recorded.NotRecorded(not.refusals()));
+            case PartSwapRecorder.NotSwapped not ->
+                RestResponses.recorded(new RecordingResult.NotRecorded(not.refusals()));
         };
     }
 
@@ -156,7 +159,7 @@ public class ServiceEntriesResource {
         try {
             return LocalDate.parse(written);
         } catch (DateTimeParseException e) {
-            throw Requests.wrongForm("day", "a day like 2026-12-24");
+            throw RequestValidation.wrongForm("day", "a day like 2026-12-24");
         }
     }
 }

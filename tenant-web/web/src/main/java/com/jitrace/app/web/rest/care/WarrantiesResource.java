@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.care;
 
-import com.jitrace.app.consumer.service.OfferingWarranties;
+import com.jitrace.app.consumer.service.WarrantyService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
@@ -27,12 +27,12 @@ public class WarrantiesResource {
             Optional<String> terms) {}
 
     @Inject
-    private OfferingWarranties warranties;
+    private WarrantyService warrantyService;
 
     @GET
     @Operation(operationId = "listWarranties", summary = "List the warranties of products")
     public List<ProductWarranty> all() {
-        return warranties.all().stream()
+        return warrantyService.all().stream()
                 .map(one -> new ProductWarranty(one.product(), one.months(), Optional.of(one.terms())))
                 .toList();
     }
@@ -44,7 +44,7 @@ public class WarrantiesResource {
             summary = "Set a product's warranty",
             description = "Items keep the warranty with which they were sold.")
     public void set(ProductWarranty request) {
-        CareAnswers.requireDone(warranties.offer(
+        CareResponses.requireDone(warrantyService.offer(
                 request.product(), request.months(), request.terms().orElse("")));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.care;
 
-import com.jitrace.app.consumer.service.AppointingWorkshops;
+import com.jitrace.app.consumer.service.WorkshopService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
@@ -34,13 +34,13 @@ public class WorkshopsResource {
             boolean authorised) {}
 
     @Inject
-    private AppointingWorkshops workshops;
+    private WorkshopService workshopService;
 
     @GET
     @Operation(operationId = "listWorkshops", summary = "List the workshops")
     public List<WorkshopAnswer> all() {
-        return workshops.all().stream()
-                .filter(AppointingWorkshops.WorkshopChoice::appointed)
+        return workshopService.all().stream()
+                .filter(WorkshopService.WorkshopChoice::appointed)
                 .map(one -> new WorkshopAnswer(one.party(), one.name(), one.authorised()))
                 .toList();
     }
@@ -49,7 +49,9 @@ public class WorkshopsResource {
     @Consumes("application/json")
     @Operation(operationId = "setWorkshop", summary = "Appoint or dismiss a workshop")
     public void set(WorkshopRequest request) {
-        CareAnswers.requireDone(
-                request.appointed() ? workshops.appoint(request.party()) : workshops.dismiss(request.party()));
+        CareResponses.requireDone(
+                request.appointed()
+                        ? workshopService.appoint(request.party())
+                        : workshopService.dismiss(request.party()));
     }
 }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.cases;
 
 import com.jitrace.app.channel.casework.CaseEntry;
-import com.jitrace.app.channel.question.AnsweringBrands;
 import com.jitrace.app.channel.question.BrandQuestion;
+import com.jitrace.app.channel.question.QuestionAnswerService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -69,7 +69,7 @@ public class BrandQuestionsResource {
             String words) {}
 
     @Inject
-    private AnsweringBrands answering;
+    private QuestionAnswerService questionAnswerService;
 
     @GET
     @Operation(
@@ -77,8 +77,8 @@ public class BrandQuestionsResource {
             summary = "List the questions of brands",
             description = "The open ones first; 20 in an answer.")
     @APIResponseSchema(value = ReceivedQuestion[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
-        return slice.list(AnsweringBrands.ROWS_MAX, answering::all, ReceivedQuestion::of);
+    public Response all(@BeanParam PageParameters slice) {
+        return slice.list(QuestionAnswerService.ROWS_MAX, questionAnswerService::all, ReceivedQuestion::of);
     }
 
     @POST
@@ -87,6 +87,6 @@ public class BrandQuestionsResource {
     @Operation(operationId = "answerBrandQuestion", summary = "Answer a brand's question", description = "Once.")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response answer(@PathParam("id") String id, QuestionReplyRequest request) {
-        return CaseCalls.answer(answering.answer(id, request.words()));
+        return CaseCalls.answer(questionAnswerService.answer(id, request.words()));
     }
 }

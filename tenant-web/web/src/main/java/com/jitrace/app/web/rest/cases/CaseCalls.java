@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.cases;
 
-import com.jitrace.app.channel.casework.CaseOutcome;
+import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import jakarta.ws.rs.core.Response;
 import java.util.Arrays;
 import java.util.List;
@@ -17,7 +17,7 @@ public final class CaseCalls {
     /** The number of an alert in a path. */
     public static long id(String digits) {
         if (!digits.matches("[0-9]{1,18}")) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
         return Long.parseLong(digits);
     }
@@ -26,19 +26,20 @@ public final class CaseCalls {
         return Stream.of(type.getEnumConstants())
                 .filter(one -> one.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> Requests.wrongForm(field, "one of " + Arrays.toString(type.getEnumConstants())));
+                .orElseThrow(
+                        () -> RequestValidation.wrongForm(field, "one of " + Arrays.toString(type.getEnumConstants())));
     }
 
     /** 204, 404, or 422 with the outcome's name as the fault's code. */
-    static Response answer(CaseOutcome outcome) {
-        if (outcome == CaseOutcome.NOT_FOUND) {
-            throw Requests.notFound();
+    static Response answer(CaseStepResult outcome) {
+        if (outcome == CaseStepResult.NOT_FOUND) {
+            throw RequestValidation.notFound();
         }
-        return outcome == CaseOutcome.DONE
+        return outcome == CaseStepResult.DONE
                 ? Response.noContent().build()
-                : Answers.refused(
+                : RestResponses.refused(
                         outcome.name(),
                         "Nothing was stored",
-                        List.of(new Answers.Fault("", outcome.name(), outcome.in(Texts.in(Language.ENGLISH)))));
+                        List.of(new RestResponses.Fault("", outcome.name(), outcome.in(Texts.in(Language.ENGLISH)))));
     }
 }

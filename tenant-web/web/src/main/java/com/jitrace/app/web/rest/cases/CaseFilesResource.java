@@ -7,14 +7,14 @@ import com.jitrace.app.channel.casefacts.ItemLine;
 import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.channel.casework.CaseFile;
 import com.jitrace.app.channel.casework.CaseStep;
-import com.jitrace.app.channel.casework.ReadingCases;
+import com.jitrace.app.channel.casework.CaseViewService;
 import com.jitrace.app.channel.evidence.EvidenceChoice;
-import com.jitrace.app.channel.evidence.MakingEvidence;
+import com.jitrace.app.channel.evidence.EvidenceService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.consumer.ReportsResource;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -73,16 +73,16 @@ public class CaseFilesResource {
             @Schema(description = "Milliseconds since 1970") long at) {}
 
     @Inject
-    private ReadingCases cases;
+    private CaseViewService caseViewService;
 
     @Inject
-    private MakingEvidence evidence;
+    private EvidenceService evidenceService;
 
     @GET
     @Path("{id}/case")
     @Operation(operationId = "getCase", summary = "Get what people did about an alert")
     public CaseAnswer one(@PathParam("id") String id) {
-        CaseFile file = cases.find(CaseCalls.id(id)).orElseThrow(Requests::notFound);
+        CaseFile file = caseViewService.find(CaseCalls.id(id)).orElseThrow(RequestValidation::notFound);
         Alert alert = file.alert();
         return new CaseAnswer(
                 alert.id(),
@@ -102,9 +102,10 @@ public class CaseFilesResource {
             summary = "List a case's items with units and shipments",
             description = "200 in an answer, 10,000 in all.")
     @APIResponseSchema(value = CaseItemRange[].class, responseCode = "200")
-    public Response items(@PathParam("id") String id, @BeanParam Slice slice) {
-        List<ItemLine> lines = cases.of(CaseCalls.id(id), CaseFactQueries::items)
-                .orElseThrow(Requests::notFound)
+    public Response items(@PathParam("id") String id, @BeanParam PageParameters slice) {
+        List<ItemLine> lines = caseViewService
+                .of(CaseCalls.id(id), CaseFactQueries::items)
+                .orElseThrow(RequestValidation::notFound)
                 .lines();
         return slice.list(ROWS_MAX, offset -> lines.stream().skip(offset).toList(), CaseItemRange::of);
     }
@@ -118,7 +119,7 @@ public class CaseFilesResource {
     @Produces({"text/csv", "application/json"})
     @APIResponse(responseCode = "200", description = "The items", content = @Content(mediaType = "text/csv"))
     public Response csv(@PathParam("id") String id, @BeanParam AnswerLanguage language) {
-        String csv = evidence.list(CaseCalls.id(id), language.chosen()).orElseThrow(Requests::notFound);
+        String csv = evidenceService.list(CaseCalls.id(id), language.chosen()).orElseThrow(RequestValidation::notFound);
         return download(csv.getBytes(StandardCharsets.UTF_8), "text/csv; charset=UTF-8", "case-" + id + ".csv");
     }
 
@@ -129,9 +130,9 @@ public class CaseFilesResource {
             summary = "List the checks of a case's items by day and place",
             description = "Newest first; 200 in an answer, 2,000 in all.")
     @APIResponseSchema(value = ChecksOfDay[].class, responseCode = "200")
-    public Response checks(@PathParam("id") String id, @BeanParam Slice slice) {
+    public Response checks(@PathParam("id") String id, @BeanParam PageParameters slice) {
         List<DayChecks> days =
-                cases.of(CaseCalls.id(id), CaseFactQueries::checks).orElseThrow(Requests::notFound);
+                caseViewService.of(CaseCalls.id(id), CaseFactQueries::checks).orElseThrow(RequestValidation::notFound);
         return slice.list(ROWS_MAX, offset -> days.stream().skip(offset).toList(), ChecksOfDay::of);
     }
 
@@ -142,10 +143,12 @@ public class CaseFilesResource {
             summary = "List a case's reports of consumers",
             description = "Newest first, 200 in an answer.")
     @APIResponseSchema(value = ReportsResource.ConsumerReport[].class, responseCode = "200")
-    public Response reports(@PathParam("id") String id, @BeanParam Slice slice) {
+    public Response reports(@PathParam("id") String id, @BeanParam PageParameters slice) {
         return slice.list(
                 ROWS_MAX,
-                offset -> cases.list(CaseCalls.id(id), offset, ROWS_MAX).orElseThrow(Requests::notFound),
+                offset -> caseViewService
+                        .list(CaseCalls.id(id), offset, ROWS_MAX)
+                        .orElseThrow(RequestValidation::notFound),
                 report -> ReportsResource.ConsumerReport.of(report, Optional.empty()));
     }
 
@@ -156,8 +159,9 @@ public class CaseFilesResource {
     @APIResponse(responseCode = "200", description = "The photo", content = @Content(mediaType = "image/jpeg"))
     public Response photo(@PathParam("id") String id, @PathParam("sha256") String hash) {
         return Response.ok(
-                        cases.one(CaseCalls.id(id), hash)
-                                .orElseThrow(Requests::notFound)
+                        caseViewService
+                                .one(CaseCalls.id(id), hash)
+                                .orElseThrow(RequestValidation::notFound)
                                 .jpeg(),
                         "image/jpeg")
                 .build();
@@ -180,11 +184,11 @@ public class CaseFilesResource {
             @QueryParam("report") @Parameter(description = "The id of a report; may be given 10 times")
                     List<String> reports) {
         if (reports.size() > EvidenceChoice.REPORTS_MAX) {
-            throw Requests.refuse("REPORTS", "A PDF has at most " + EvidenceChoice.REPORTS_MAX + " reports.");
+            throw RequestValidation.refuse("REPORTS", "A PDF has at most " + EvidenceChoice.REPORTS_MAX + " reports.");
         }
         EvidenceChoice choice = new EvidenceChoice(language.chosen(), "true".equals(notes), photos, reports);
         return download(
-                evidence.read(CaseCalls.id(id), choice).orElseThrow(Requests::notFound),
+                evidenceService.read(CaseCalls.id(id), choice).orElseThrow(RequestValidation::notFound),
                 "application/pdf",
                 "case-" + id + ".pdf");
     }

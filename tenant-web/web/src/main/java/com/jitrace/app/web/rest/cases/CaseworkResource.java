@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.cases;
 
 import com.jitrace.app.channel.casework.CaseDecision;
+import com.jitrace.app.channel.casework.CaseDecisionService;
 import com.jitrace.app.channel.casework.CaseEntry;
-import com.jitrace.app.channel.casework.DecidingCases;
-import com.jitrace.app.channel.casework.WorkingOnCases;
-import com.jitrace.app.channel.question.AskingPartners;
+import com.jitrace.app.channel.casework.CaseworkService;
+import com.jitrace.app.channel.question.PartnerQuestionService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.security.operation.BodyLimit;
@@ -58,13 +58,13 @@ public class CaseworkResource {
             String words) {}
 
     @Inject
-    private WorkingOnCases working;
+    private CaseworkService caseworkService;
 
     @Inject
-    private DecidingCases deciding;
+    private CaseDecisionService caseDecisionService;
 
     @Inject
-    private AskingPartners asking;
+    private PartnerQuestionService partnerQuestionService;
 
     @POST
     @Path("{id}/assignments")
@@ -72,7 +72,7 @@ public class CaseworkResource {
     @Operation(operationId = "assignCase", summary = "Give a case to a colleague")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response assign(@PathParam("id") String id, CaseAssignmentRequest request) {
-        return CaseCalls.answer(working.assign(CaseCalls.id(id), request.account()));
+        return CaseCalls.answer(caseworkService.assign(CaseCalls.id(id), request.account()));
     }
 
     @POST
@@ -81,7 +81,7 @@ public class CaseworkResource {
     @Operation(operationId = "addCaseNote", summary = "Add an internal note to a case")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response note(@PathParam("id") String id, CaseNoteRequest request) {
-        return CaseCalls.answer(working.note(CaseCalls.id(id), request.words()));
+        return CaseCalls.answer(caseworkService.note(CaseCalls.id(id), request.words()));
     }
 
     @POST
@@ -97,7 +97,7 @@ public class CaseworkResource {
             @PathParam("id") String id,
             @QueryParam("caption") @Parameter(description = "Up to 200 characters") @Nullable String caption,
             byte[] upload) {
-        return CaseCalls.answer(working.addPhoto(CaseCalls.id(id), upload, Objects.toString(caption, "")));
+        return CaseCalls.answer(caseworkService.addPhoto(CaseCalls.id(id), upload, Objects.toString(caption, "")));
     }
 
     @POST
@@ -106,7 +106,7 @@ public class CaseworkResource {
     @Operation(operationId = "attachCaseReport", summary = "Attach a consumer's report to a case")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response attach(@PathParam("id") String id, CaseReportRequest request) {
-        return CaseCalls.answer(working.attach(CaseCalls.id(id), request.report()));
+        return CaseCalls.answer(caseworkService.attach(CaseCalls.id(id), request.report()));
     }
 
     @POST
@@ -121,7 +121,7 @@ public class CaseworkResource {
             """))
     @APIResponse(responseCode = "204", description = "Stored")
     public Response ask(@PathParam("id") String id, CaseQuestionRequest request) {
-        return CaseCalls.answer(asking.ask(CaseCalls.id(id), request.words(), request.withItems()));
+        return CaseCalls.answer(partnerQuestionService.ask(CaseCalls.id(id), request.words(), request.withItems()));
     }
 
     @POST
@@ -150,7 +150,7 @@ public class CaseworkResource {
             """))
     @APIResponse(responseCode = "204", description = "Stored")
     public Response decide(@PathParam("id") String id, CaseDecisionRequest request) {
-        return CaseCalls.answer(deciding.decide(
+        return CaseCalls.answer(caseDecisionService.decide(
                 CaseCalls.id(id),
                 CaseCalls.constant(CaseDecision.class, "decision", request.decision()),
                 request.words()));

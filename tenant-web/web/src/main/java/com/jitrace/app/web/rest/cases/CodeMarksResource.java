@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.cases;
 
 import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.casework.CaseDecisionService;
 import com.jitrace.app.channel.casework.CaseEntry;
-import com.jitrace.app.channel.casework.DecidingCases;
-import com.jitrace.app.channel.casework.ReadingCodeChecks;
+import com.jitrace.app.channel.casework.CodeCheckViewService;
 import com.jitrace.app.consumer.scananalysis.CodeMark;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -51,18 +51,19 @@ public class CodeMarksResource {
             List<Long> alerts) {}
 
     @Inject
-    private ReadingCodeChecks codes;
+    private CodeCheckViewService codeCheckViewService;
 
     @Inject
-    private DecidingCases deciding;
+    private CaseDecisionService caseDecisionService;
 
     @GET
     @Operation(operationId = "getCodeMark", summary = "Get a code's mark, checks and alerts")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public CodeMarkAnswer one(
             @QueryParam("item") @Parameter(required = true, description = ITEM) @Nullable String item) {
-        ReadingCodeChecks.CodeChecks code =
-                codes.find(Requests.text(Optional.ofNullable(item), "item")).orElseThrow(Requests::notFound);
+        CodeCheckViewService.CodeChecks code = codeCheckViewService
+                .find(RequestValidation.text(Optional.ofNullable(item), "item"))
+                .orElseThrow(RequestValidation::notFound);
         return new CodeMarkAnswer(
                 code.history().mark(),
                 code.history().checks(),
@@ -82,7 +83,7 @@ public class CodeMarksResource {
             """))
     @APIResponse(responseCode = "204", description = "Stored")
     public Response mark(CodeMarkRequest request) {
-        return CaseCalls.answer(deciding.mark(
+        return CaseCalls.answer(caseDecisionService.mark(
                 request.item(), CaseCalls.constant(CodeMark.class, "mark", request.mark()), request.words()));
     }
 }

@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest.catalogue;
 
 import com.jitrace.app.goods.catalogue.InternalProductService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -35,15 +35,15 @@ public class InternalProductsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CATALOGUE)
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @Operation(
             operationId = "createInternalProduct",
             summary = "Create a product without a GTIN",
             description =
                     "For a part. It gets a number for use within the company, which is its gtin everywhere else; the answer has its id.")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response create(InternalProductRequest request) {
-        return ListAnswer.of(
+        return ListResponse.of(
                 internalProducts.create(request.name(), request.sku().orElse("")));
     }
 }

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.rest.catalogue;
 
-import com.jitrace.app.goods.media.ProductFiles;
-import com.jitrace.app.goods.media.TakingFiles;
-import com.jitrace.app.goods.media.kind.Fault;
+import com.jitrace.app.goods.media.MediaFileFinder;
+import com.jitrace.app.goods.media.MediaUploadService;
+import com.jitrace.app.goods.media.kind.FileFault;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -59,10 +59,10 @@ public class MediaResource {
             long bytes) {}
 
     @Inject
-    private TakingFiles taking;
+    private MediaUploadService mediaUploadService;
 
     @Inject
-    private ProductFiles files;
+    private MediaFileFinder mediaFileFinder;
 
     @Inject
     private CurrentUser user;
@@ -76,9 +76,9 @@ public class MediaResource {
     public MediaLibrary all() {
         OrganisationId brand = user.required().organisation();
         return new MediaLibrary(
-                files.bytes(brand),
-                TakingFiles.SPACE_BYTES_MAX,
-                files.all(brand).stream()
+                mediaFileFinder.bytes(brand),
+                MediaUploadService.SPACE_BYTES_MAX,
+                mediaFileFinder.all(brand).stream()
                         .map(file -> new LibraryFile(
                                 file.hash(), file.kind().mediaType(), file.bytes(), file.addedAt(), file.isPublic()))
                         .toList());
@@ -86,7 +86,7 @@ public class MediaResource {
 
     @POST
     @Consumes(MediaType.WILDCARD)
-    @NeedsScope(Scope.CATALOGUE)
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 50)
     @Operation(
             operationId = "uploadMedia",
@@ -95,28 +95,28 @@ public class MediaResource {
                     "A PDF of up to 10 MB, or an MP4 or WebM of up to 50 MB. The bytes decide about the kind, not the Content-Type.")
     @APIResponseSchema(value = StoredFile.class, responseCode = "201")
     public Response take(InputStream upload) {
-        return answer(taking.take(upload));
+        return answer(mediaUploadService.take(upload));
     }
 
     /** 201 with {@link StoredFile}, or the problem. */
-    public static Response answer(TakingFiles.Taking outcome) {
+    public static Response answer(MediaUploadService.Taking outcome) {
         return switch (outcome) {
-            case TakingFiles.Taken taken ->
+            case MediaUploadService.Taken taken ->
                 Response.status(Response.Status.CREATED)
                         .entity(new StoredFile(taken.hash(), taken.kind().mediaType(), taken.bytes()))
                         .build();
-            case TakingFiles.NotTaken why -> refused(why);
+            case MediaUploadService.NotTaken why -> refused(why);
         };
     }
 
-    private static Response refused(TakingFiles.NotTaken why) {
+    private static Response refused(MediaUploadService.NotTaken why) {
         String code = why.reason().replaceFirst("^(part[.])?file[.-]", "");
         Response answer = RestProblems.response(new Problem(
                 status(why.reason()),
                 "FILE_" + code.toUpperCase(java.util.Locale.ROOT).replace('-', '_'),
                 "Not a file that is taken here",
                 Texts.in(Language.ENGLISH).say(why.reason(), why.megabytesMax())));
-        return why.reason().equals(TakingFiles.BUSY)
+        return why.reason().equals(MediaUploadService.BUSY)
                 ? Response.fromResponse(answer)
                         .header("Retry-After", BUSY_SECONDS)
                         .build()
@@ -124,11 +124,11 @@ public class MediaResource {
     }
 
     private static int status(String reason) {
-        if (reason.equals(Fault.UNKNOWN.key()) || reason.equals(TakingFiles.NO_DOCUMENT)) {
+        if (reason.equals(FileFault.UNKNOWN.key()) || reason.equals(MediaUploadService.NO_DOCUMENT)) {
             return UNSUPPORTED;
-        } else if (reason.equals(Fault.TOO_LARGE.key())) {
+        } else if (reason.equals(FileFault.TOO_LARGE.key())) {
             return TOO_LARGE;
         }
-        return reason.equals(TakingFiles.BUSY) ? UNAVAILABLE : UNPROCESSABLE;
+        return reason.equals(MediaUploadService.BUSY) ? UNAVAILABLE : UNPROCESSABLE;
     }
 }

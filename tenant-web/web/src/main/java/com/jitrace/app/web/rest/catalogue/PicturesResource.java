@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.catalogue;
 
-import com.jitrace.app.goods.media.Pictures;
+import com.jitrace.app.goods.media.PictureService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import com.jitrace.app.web.security.operation.BodyLimit;
@@ -34,11 +34,11 @@ public class PicturesResource {
             String picture) {}
 
     @Inject
-    private Pictures pictures;
+    private PictureService pictureService;
 
     @POST
     @Consumes(MediaType.WILDCARD)
-    @NeedsScope(Scope.CATALOGUE)
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "uploadPicture",
@@ -46,24 +46,24 @@ public class PicturesResource {
             description = "JPEG, PNG or WebP of up to 8 MB. The bytes decide about the format, not the Content-Type.")
     @APIResponseSchema(value = StoredPicture.class, responseCode = "201")
     public Response take(byte[] upload) {
-        return switch (pictures.take(upload)) {
-            case Pictures.Taken taken ->
+        return switch (pictureService.take(upload)) {
+            case PictureService.Taken taken ->
                 Response.status(Response.Status.CREATED)
                         .entity(new StoredPicture(taken.hash()))
                         .build();
-            case Pictures.NoSpace full ->
+            case PictureService.NoSpace full ->
                 RestProblems.response(new Problem(
                         UNPROCESSABLE,
                         "PICTURE_NO_SPACE",
                         "No room for more pictures",
-                        "Your pictures take " + (Pictures.SPACE_BYTES_MAX >> 20)
+                        "Your pictures take " + (PictureService.SPACE_BYTES_MAX >> 20)
                                 + " MB together. Use one that you have uploaded before."));
-            case Pictures.NotTaken unreadable ->
+            case PictureService.NotTaken unreadable ->
                 RestProblems.response(new Problem(
                         UNSUPPORTED,
                         "PICTURE",
                         "Not a picture that is taken here",
-                        "Send a whole JPEG, PNG or WebP picture of at most " + (Pictures.UPLOAD_BYTES_MAX >> 20)
+                        "Send a whole JPEG, PNG or WebP picture of at most " + (PictureService.UPLOAD_BYTES_MAX >> 20)
                                 + " MB and 100 megapixels."));
         };
     }

@@ -2,8 +2,8 @@ package com.jitrace.app.web.rest.catalogue;
 
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductForm;
-import com.jitrace.app.goods.catalogue.Translation;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.goods.catalogue.ProductTexts;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.json.JsonValue;
 import java.util.HashMap;
 import java.util.List;
@@ -76,7 +76,7 @@ public record ProductRequest(
     ProductForm over(Optional<ProductData> present, Set<String> nulls) {
         return new ProductForm(
                 gtin,
-                Requests.text(name.or(() -> present.map(ProductData::name)), "name"),
+                RequestValidation.text(name.or(() -> present.map(ProductData::name)), "name"),
                 description
                         .or(() -> present.map(ProductData::description).filter(kept -> !nulls.contains("description")))
                         .orElse(""),
@@ -107,12 +107,12 @@ public record ProductRequest(
     }
 
     /** By the language's tag. */
-    Map<String, Translation> translationsByLanguage() {
-        Map<String, Translation> all = new HashMap<>();
+    Map<String, ProductTexts> translationsByLanguage() {
+        Map<String, ProductTexts> all = new HashMap<>();
         for (TranslationRequest one : translations.orElse(List.of())) {
             all.put(
-                    Requests.languageTag(one.language()),
-                    new Translation(
+                    RequestValidation.languageTag(one.language()),
+                    new ProductTexts(
                             one.name().orElse(""),
                             one.description().orElse(""),
                             one.signs().orElse(List.of())));

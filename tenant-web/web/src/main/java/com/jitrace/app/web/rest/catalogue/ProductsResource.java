@@ -1,29 +1,29 @@
 package com.jitrace.app.web.rest.catalogue;
 
-import com.jitrace.app.goods.catalogue.Catalogue;
 import com.jitrace.app.goods.catalogue.CatalogueImporter;
-import com.jitrace.app.goods.catalogue.DescribingProducts;
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductForm;
+import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Note;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.NoteResponse;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SentFields;
-import com.jitrace.app.web.rest.Slice;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -80,7 +80,7 @@ public class ProductsResource {
                             "Left out beside submissions; otherwise how many products got only an SKU, a unit or addresses of pictures")
             Optional<Integer> products,
 
-            Optional<List<Note>> notes) {}
+            Optional<List<NoteResponse>> notes) {}
 
     public record ProductVersionAnswer(
             int version,
@@ -90,13 +90,13 @@ public class ProductsResource {
             long submission) {}
 
     @Inject
-    private Catalogue catalogue;
+    private ProductCatalogue productCatalogue;
 
     @Inject
-    private DescribingProducts describing;
+    private ProductService productService;
 
     @Inject
-    private ImportingAtOnce importing;
+    private DirectImportService directImportService;
 
     @Inject
     private CurrentUser user;
@@ -104,43 +104,45 @@ public class ProductsResource {
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listProducts", summary = "List products", description = "By name, up to 2,000 rows.")
-    @APIResponseSchema(value = ProductAnswer[].class, responseCode = "200")
+    @APIResponseSchema(value = ProductResponse[].class, responseCode = "200")
     public Response all(
             @Parameter(description = "Only the product with this GTIN") @QueryParam("gtin") @Nullable String gtin,
-            @BeanParam Slice slice) {
+            @BeanParam PageParameters slice) {
         OrganisationId brand = user.required().organisation();
         return slice.list(
-                Catalogue.ROWS_MAX,
+                ProductCatalogue.ROWS_MAX,
                 first -> gtin == null
-                        ? catalogue.from(brand, first)
-                        : catalogue.withGtin(brand, gtin).stream().skip(first).toList(),
-                ProductAnswer::of);
+                        ? productCatalogue.from(brand, first)
+                        : productCatalogue.withGtin(brand, gtin).stream()
+                                .skip(first)
+                                .toList(),
+                ProductResponse::of);
     }
 
     @GET
     @Path("{id}")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "getProduct", summary = "Get a product")
-    public ProductAnswer one(@PathParam("id") String id) {
-        return catalogue
+    public ProductResponse one(@PathParam("id") String id) {
+        return productCatalogue
                 .find(user.required().organisation(), id)
-                .map(ProductAnswer::of)
-                .orElseThrow(Requests::notFound);
+                .map(ProductResponse::of)
+                .orElseThrow(RequestValidation::notFound);
     }
 
     /** OpenAPI has one operation for a path and a verb, so {@link #write} describes this one too. */
     @POST
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.CATALOGUE)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(hidden = true)
     public Response take(@Context HttpHeaders headers, @BeanParam ColumnParameters columns, byte[] file) {
-        ImportingAtOnce.Imported imported = importing.take(
+        DirectImportService.Imported imported = directImportService.take(
                 columns.in(CatalogueImporter.KIND, ImportOptions.NONE), inUtf8(headers, file), Integer.MAX_VALUE);
         return switch (imported.outcome()) {
-            case ListOutcome.Stored stored ->
+            case SaveResult.Stored stored ->
                 taken(stored.submissions(), stored.changed(), imported.check().notes());
-            case ListOutcome.NotStored not -> refused("CATALOGUE", not.faults());
+            case SaveResult.NotStored not -> refused("CATALOGUE", not.faults());
         };
     }
 
@@ -156,7 +158,7 @@ public class ProductsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CATALOGUE)
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @Operation(operationId = "writeProduct", summary = "Write a product, or import a catalogue", description = """
             JSON stores a new product, or a new version of the one with this GTIN. A CSV or XLSX file has the \
             columns gtin, name, description, sku, unit, pictures and one for each attribute.
@@ -182,34 +184,34 @@ public class ProductsResource {
             return refused("SHEET", List.of(unitFault.get()));
         }
         ProductForm form = product.over(
-                describing.published(product.gtin()), SentFields.of(request).nulls());
-        return switch (describing.take(form, product.translationsByLanguage())) {
-            case DescribingProducts.Described described -> {
+                productService.published(product.gtin()), SentFields.of(request).nulls());
+        return switch (productService.take(form, product.translationsByLanguage())) {
+            case ProductService.Described described -> {
                 boolean newSku = product.sku()
-                        .map(sku -> describing.setSku(product.gtin(), sku))
+                        .map(sku -> productService.setSku(product.gtin(), sku))
                         .orElse(false);
-                boolean newUnit = unit.map(word -> describing.setUnit(product.gtin(), word))
+                boolean newUnit = unit.map(word -> productService.setUnit(product.gtin(), word))
                         .orElse(false);
                 yield taken(
                         described.outboxId() == 0 ? List.of() : List.of(described.outboxId()),
                         newSku || newUnit ? 1 : 0,
                         List.of());
             }
-            case DescribingProducts.Faulty faulty -> refused("SHEET", faulty.problems());
+            case ProductService.Faulty faulty -> refused("SHEET", faulty.problems());
         };
     }
 
     @DELETE
     @Path("{id}")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.CATALOGUE)
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @Operation(
             operationId = "withdrawProduct",
             summary = "Withdraw a product",
             description = "It gets no more codes and releases; writing its GTIN again brings it back.")
     public void withdraw(@PathParam("id") String id) {
-        if (!describing.withdraw(id)) {
-            throw Requests.notFound();
+        if (!productService.withdraw(id)) {
+            throw RequestValidation.notFound();
         }
     }
 
@@ -221,10 +223,10 @@ public class ProductsResource {
             summary = "List a product's versions",
             description = "Newest first.")
     public List<ProductVersionAnswer> versions(@PathParam("id") String id) {
-        if (catalogue.find(user.required().organisation(), id).isEmpty()) {
-            throw Requests.notFound();
+        if (productCatalogue.find(user.required().organisation(), id).isEmpty()) {
+            throw RequestValidation.notFound();
         }
-        return describing.versions(id).stream()
+        return productService.versions(id).stream()
                 .map(one -> new ProductVersionAnswer(
                         one.version(), one.sheetHash(), one.writtenBy(), one.writtenAt(), one.outboxId()))
                 .toList();
@@ -232,19 +234,19 @@ public class ProductsResource {
 
     private static Response taken(List<Long> submissions, int changed, List<Sentence> notes) {
         return submissions.isEmpty()
-                ? Response.ok(new ProductsTaken(Optional.empty(), Optional.of(changed), Note.of(notes)))
+                ? Response.ok(new ProductsTaken(Optional.empty(), Optional.of(changed), NoteResponse.of(notes)))
                         .build()
-                : Answers.accepted(
-                        new ProductsTaken(Optional.of(submissions), Optional.empty(), Note.of(notes)),
+                : RestResponses.accepted(
+                        new ProductsTaken(Optional.of(submissions), Optional.empty(), NoteResponse.of(notes)),
                         submissions.getFirst());
     }
 
     private static Response refused(String code, List<FieldFault> faults) {
-        return Answers.refused(
+        return RestResponses.refused(
                 code,
                 "Nothing was taken over",
-                ListAnswer.listed(faults)
-                        .map(fault -> new Answers.Fault(
+                ListResponse.listed(faults)
+                        .map(fault -> new RestResponses.Fault(
                                 (fault.line() == 0 ? "" : "row " + fault.line() + ", ") + fault.field() + ": "
                                         + fault.value(),
                                 RELEASED_CODES.getOrDefault(fault.code(), fault.code()),

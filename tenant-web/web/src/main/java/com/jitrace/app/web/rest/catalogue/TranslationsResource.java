@@ -2,19 +2,19 @@ package com.jitrace.app.web.rest.catalogue;
 
 import com.jitrace.app.goods.catalogue.TranslationImporter;
 import com.jitrace.app.goods.translation.BrandPhrase;
-import com.jitrace.app.goods.translation.TranslatingPhrases;
+import com.jitrace.app.goods.translation.PhraseTranslationService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -49,46 +49,48 @@ public class TranslationsResource {
             String translation) {}
 
     @Inject
-    private TranslatingPhrases translating;
+    private PhraseTranslationService phraseTranslationService;
 
     @Inject
-    private ImportingAtOnce importing;
+    private DirectImportService directImportService;
 
     @GET
     @Operation(operationId = "listTranslations", summary = "List translations of the brand's texts")
     @APIResponseSchema(value = TranslatedText[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
+    public Response all(@BeanParam PageParameters slice) {
         return slice.list(
                 ListPage.ROWS_MAX,
-                offset -> translating.page(ListQuery.skipping(offset)).rows(),
+                offset -> phraseTranslationService
+                        .page(ListQuery.skipping(offset))
+                        .rows(),
                 one -> new TranslatedText(one.original(), one.language(), one.translation()));
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CATALOGUE)
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @Operation(operationId = "writeTranslation", summary = "Translate one of the brand's texts")
     public void write(TranslatedText text) {
         List<FieldFault> faults =
-                translating.keep(new BrandPhrase(text.original(), text.language(), text.translation()));
+                phraseTranslationService.keep(new BrandPhrase(text.original(), text.language(), text.translation()));
         if (!faults.isEmpty()) {
-            throw new WebApplicationException(ListAnswer.refused(faults));
+            throw new WebApplicationException(ListResponse.refused(faults));
         }
     }
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.CATALOGUE)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "importTranslations",
             summary = "Import translations from CSV or XLSX",
             description =
                     "A row has a language, and either gtin, name, description and signs, or original and translation.")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response take(@BeanParam ColumnParameters columns, byte[] file) {
-        return ListAnswer.of(
-                importing.take(columns.in(TranslationImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
+        return ListResponse.of(directImportService.take(
+                columns.in(TranslationImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
     }
 }

@@ -1,22 +1,22 @@
 package com.jitrace.app.web.rest.code;
 
-import com.jitrace.app.goods.adoption.AdoptingSerials;
-import com.jitrace.app.goods.adoption.PermittingSerials;
 import com.jitrace.app.goods.adoption.SerialAdoptionQueries;
+import com.jitrace.app.goods.adoption.SerialAdoptionService;
 import com.jitrace.app.goods.adoption.SerialForm;
 import com.jitrace.app.goods.adoption.SerialImporter;
-import com.jitrace.app.goods.adoption.UploadingSerials;
-import com.jitrace.app.goods.serial.Adoption;
+import com.jitrace.app.goods.adoption.SerialPermitService;
+import com.jitrace.app.goods.adoption.SerialUploadService;
+import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -71,7 +71,7 @@ public class AdoptionsResource {
 
             long createdAt) {
         static AdoptionAnswer of(SerialAdoptionQueries.ListedAdoption listed) {
-            Adoption one = listed.adoption();
+            SerialAdoption one = listed.adoption();
             return new AdoptionAnswer(
                     one.ref(),
                     one.gtin(),
@@ -97,19 +97,19 @@ public class AdoptionsResource {
     public record SerialPermitAnswer(String gtin, boolean random, long partnerSerials, long usedByPartners) {}
 
     @Inject
-    private AdoptingSerials adopting;
+    private SerialAdoptionService serialAdoptionService;
 
     @Inject
-    private UploadingSerials uploading;
+    private SerialUploadService serialUploadService;
 
     @Inject
-    private ImportingAtOnce importing;
+    private DirectImportService directImportService;
 
     @Inject
     private SerialAdoptionQueries serialAdoptionQueries;
 
     @Inject
-    private PermittingSerials permitting;
+    private SerialPermitService serialPermitService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -118,7 +118,7 @@ public class AdoptionsResource {
             summary = "List the batches with adopted serials",
             description = "Newest first.")
     @APIResponseSchema(value = AdoptionAnswer[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
+    public Response all(@BeanParam PageParameters slice) {
         return slice.list(
                 ListQuery.PAGE_ROWS_MAX,
                 offset -> serialAdoptionQueries.page(ListQuery.skipping(offset)).rows(),
@@ -127,15 +127,15 @@ public class AdoptionsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "adoptSerials",
             summary = "Adopt serials",
             description = "The id is that of the new batch.")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response adopt(AdoptionRequest request) {
-        return ListAnswer.of(adopting.adopt(
+        return ListResponse.of(serialAdoptionService.adopt(
                 request.gtin(),
                 new SerialForm(!request.alone().orElse(false), request.random().orElse(false)),
                 request.serials()));
@@ -143,23 +143,24 @@ public class AdoptionsResource {
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.CODES)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "importSerials",
             summary = "Adopt serials from CSV or XLSX",
             description = "The columns are serial and gtin.")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response take(@BeanParam SerialParameters said, @BeanParam ColumnParameters columns, byte[] file) {
-        return ListAnswer.of(importing.take(columns.in(SerialImporter.KIND, said.options()), file, Integer.MAX_VALUE));
+        return ListResponse.of(
+                directImportService.take(columns.in(SerialImporter.KIND, said.options()), file, Integer.MAX_VALUE));
     }
 
     @POST
     @Path("lists")
     @Consumes("text/csv")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 1024)
     @Operation(operationId = "uploadSerials", summary = "Adopt up to ten million serials", description = """
             One in each line. A job adopts all of them or none.
@@ -176,15 +177,15 @@ public class AdoptionsResource {
                     String accept,
             InputStream list)
             throws IOException {
-        return switch (uploading.upload(said.gtin(), said.form(), accept.equals("serial"), list)) {
-            case ListOutcome.Stored stored ->
+        return switch (serialUploadService.upload(said.gtin(), said.form(), accept.equals("serial"), list)) {
+            case SaveResult.Stored stored ->
                 Response.accepted(new AdoptionStarted(
                                 stored.ids().getFirst(), stored.ids().getLast(), stored.added()))
                         .build();
-            case ListOutcome.NotStored not -> {
+            case SaveResult.NotStored not -> {
                 // a client that is still sending would not read the answer
                 list.transferTo(OutputStream.nullOutputStream());
-                yield ListAnswer.refused(not.faults());
+                yield ListResponse.refused(not.faults());
             }
         };
     }
@@ -194,7 +195,7 @@ public class AdoptionsResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listSerialPermits", summary = "List the products that take serials by EPCIS")
     public List<SerialPermitAnswer> permits() {
-        return permitting.all().stream()
+        return serialPermitService.all().stream()
                 .map(one -> new SerialPermitAnswer(
                         one.permit().gtin(),
                         !one.permit().guessable(),
@@ -207,14 +208,14 @@ public class AdoptionsResource {
     @Path("permits")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "permitSerials", summary = "Take a product's serials by EPCIS")
     public List<SerialPermitAnswer> permit(SerialPermitRequest request) {
-        if (!permitting.permit(
+        if (!serialPermitService.permit(
                 request.gtin(),
                 request.random().orElse(false),
                 request.partnerSerials().orElse(0L))) {
-            throw Requests.wrongForm("gtin", "that of one of your products");
+            throw RequestValidation.wrongForm("gtin", "that of one of your products");
         }
         return permits();
     }
@@ -222,11 +223,11 @@ public class AdoptionsResource {
     @DELETE
     @Path("permits")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "withdrawSerialPermit", summary = "Stop taking a product's serials by EPCIS")
     public List<SerialPermitAnswer> withdraw(@QueryParam("gtin") @DefaultValue("") String gtin) {
-        if (!permitting.withdraw(gtin)) {
-            throw Requests.wrongForm("gtin", "that of one of your products");
+        if (!serialPermitService.withdraw(gtin)) {
+            throw RequestValidation.wrongForm("gtin", "that of one of your products");
         }
         return permits();
     }

@@ -1,16 +1,16 @@
 package com.jitrace.app.web.rest.code;
 
-import com.jitrace.app.goods.code.CancellingCodes;
 import com.jitrace.app.goods.code.CodeBatch;
-import com.jitrace.app.goods.code.ExportingCodes;
-import com.jitrace.app.goods.code.OrderingCodes;
+import com.jitrace.app.goods.code.CodeCancellationService;
+import com.jitrace.app.goods.code.CodeExportService;
+import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -93,13 +93,13 @@ public class BatchesResource {
     public record CancellationRequest(int first, int last) {}
 
     @Inject
-    private OrderingCodes ordering;
+    private CodeOrderService codeOrderService;
 
     @Inject
-    private ExportingCodes exporting;
+    private CodeExportService codeExportService;
 
     @Inject
-    private CancellingCodes cancelling;
+    private CodeCancellationService codeCancellationService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -108,13 +108,13 @@ public class BatchesResource {
     public Response all(
             @Parameter(description = "Only those of the product with this id") @QueryParam("product") @DefaultValue("")
                     String product,
-            @BeanParam Slice slice) {
-        return slice.list(OrderingCodes.ROWS_MAX, offset -> ordering.all(product, offset), BatchAnswer::of);
+            @BeanParam PageParameters slice) {
+        return slice.list(CodeOrderService.ROWS_MAX, offset -> codeOrderService.all(product, offset), BatchAnswer::of);
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "orderCodes", summary = "Order codes", description = """
             A job makes the codes and sends their commitment to the chain.
 
@@ -125,16 +125,16 @@ public class BatchesResource {
             """))
     @APIResponseSchema(value = CodeOrderAnswer.class, responseCode = "202")
     public Response order(CodeOrderRequest request) {
-        return switch (ordering.order(request.product(), request.count())) {
-            case OrderingCodes.Ordered ordered ->
+        return switch (codeOrderService.order(request.product(), request.count())) {
+            case CodeOrderService.Ordered ordered ->
                 Response.accepted(new CodeOrderAnswer(ordered.ref(), ordered.job()))
                         .location(URI.create("/api/v1/batches/" + ordered.ref()))
                         .build();
-            case OrderingCodes.NotOrdered not ->
-                Answers.refused(
+            case CodeOrderService.NotOrdered not ->
+                RestResponses.refused(
                         "NOT_ORDERED",
                         "No codes were ordered",
-                        List.of(Answers.Fault.of("", not.code(), not.argument())));
+                        List.of(RestResponses.Fault.of("", not.code(), not.argument())));
         };
     }
 
@@ -143,13 +143,13 @@ public class BatchesResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "getBatch", summary = "Get a batch")
     public BatchAnswer one(@PathParam("ref") String ref) {
-        return ordering.find(ref).map(BatchAnswer::of).orElseThrow(Requests::notFound);
+        return codeOrderService.find(ref).map(BatchAnswer::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
     @Path("{ref}/exports")
     @Consumes("application/json")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "askForCodes", summary = "Ask for a batch's codes or labels", description = """
             Another person must approve it.
 
@@ -162,16 +162,17 @@ public class BatchesResource {
             """))
     @APIResponseSchema(value = ExportAsked.class, responseCode = "202")
     public Response export(@PathParam("ref") String ref, ExportRequest request) {
-        ExportingCodes.Asking asking = request.first()
-                .map(first -> exporting.ask(ref, request.format(), first, Requests.whole(request.last(), "last")))
-                .orElseGet(() -> exporting.askForAll(ref, request.format()));
+        CodeExportService.Asking asking = request.first()
+                .map(first -> codeExportService.ask(
+                        ref, request.format(), first, RequestValidation.whole(request.last(), "last")))
+                .orElseGet(() -> codeExportService.askForAll(ref, request.format()));
         return switch (asking) {
-            case ExportingCodes.Asked asked ->
+            case CodeExportService.Asked asked ->
                 Response.accepted(new ExportAsked(asked.request().id()))
                         .location(URI.create(
                                 "/api/v1/approvals/" + asked.request().id()))
                         .build();
-            case ExportingCodes.NotAsked not ->
+            case CodeExportService.NotAsked not ->
                 refused("NOT_ASKED", "Nothing was asked for", ref, not.code(), not.argument());
         };
     }
@@ -180,16 +181,16 @@ public class BatchesResource {
     @Path("{ref}/cancellations")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "cancelCodes",
             summary = "Cancel codes that were never released",
             description = "This cannot be undone.")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response cancel(@PathParam("ref") String ref, CancellationRequest request) {
-        return switch (cancelling.cancel(ref, request.first(), request.last())) {
-            case CancellingCodes.Waiting waiting -> Answers.waiting(waiting.outboxId());
-            case CancellingCodes.NotCancelled not ->
+        return switch (codeCancellationService.cancel(ref, request.first(), request.last())) {
+            case CodeCancellationService.Waiting waiting -> RestResponses.waiting(waiting.outboxId());
+            case CodeCancellationService.NotCancelled not ->
                 refused("NOT_CANCELLED", "No code was cancelled", ref, not.code(), not.argument());
         };
     }
@@ -197,8 +198,8 @@ public class BatchesResource {
     /** Answers 404 for references that are no batch of this brand, also when they belong to another one. */
     private static Response refused(String code, String title, String ref, String key, String argument) {
         if (key.equals("capture.unknown-batch")) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
-        return Answers.refused(code, title, List.of(Answers.Fault.of(ref, key, argument)));
+        return RestResponses.refused(code, title, List.of(RestResponses.Fault.of(ref, key, argument)));
     }
 }

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.code;
 
-import com.jitrace.app.goods.code.FetchingCodeExports;
+import com.jitrace.app.goods.code.CodeDownloadService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Downloads;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
-import com.jitrace.app.web.rest.work.JobAnswer;
+import com.jitrace.app.web.rest.FileDownloads;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.work.JobResponse;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -51,24 +51,24 @@ public class ExportsResource {
             @Schema(description = "Milliseconds since 1970") long expiresAt) {}
 
     @Inject
-    private FetchingCodeExports fetching;
+    private CodeDownloadService codeDownloadService;
 
     @GET
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "listExports", summary = "List the jobs that wrote exports", description = "Newest first.")
-    public List<JobAnswer> all() {
-        return fetching.exports().stream().map(JobAnswer::of).toList();
+    public List<JobResponse> all() {
+        return codeDownloadService.exports().stream().map(JobResponse::of).toList();
     }
 
     @GET
     @Path("downloads")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "listDownloads", summary = "List who fetched which codes")
     @APIResponseSchema(value = CodeDownload[].class, responseCode = "200")
-    public Response downloads(@BeanParam Slice slice) {
+    public Response downloads(@BeanParam PageParameters slice) {
         return slice.list(
-                FetchingCodeExports.ROWS_MAX,
-                fetching::downloads,
+                CodeDownloadService.ROWS_MAX,
+                codeDownloadService::downloads,
                 one -> new CodeDownload(
                         one.ref(),
                         one.fileName(),
@@ -81,33 +81,33 @@ public class ExportsResource {
 
     @POST
     @Path("{job}/links")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "createExportLink",
             summary = "Make a link to an export",
             description = "It works once, and for half an hour.")
     @APIResponseSchema(value = ExportLink.class, responseCode = "201")
     public Response link(@PathParam("job") String job) {
-        FetchingCodeExports.Linking outcome = fetching.link(job);
-        if (outcome instanceof FetchingCodeExports.Linked linked) {
+        CodeDownloadService.Linking outcome = codeDownloadService.link(job);
+        if (outcome instanceof CodeDownloadService.Linked linked) {
             String href = "/api/v1/exports/links/" + linked.token();
             return Response.created(URI.create(href))
                     .entity(new ExportLink(href, linked.expiresAt()))
                     .build();
-        } else if (outcome instanceof FetchingCodeExports.TooMany) {
+        } else if (outcome instanceof CodeDownloadService.TooMany) {
             return RestProblems.response(new Problem(
                     409,
                     "TOO_MANY_LINKS",
                     "No more links",
-                    "An export has " + FetchingCodeExports.LINKS_MAX + " links. Ask for the codes again."));
+                    "An export has " + CodeDownloadService.LINKS_MAX + " links. Ask for the codes again."));
         }
-        throw Requests.notFound();
+        throw RequestValidation.notFound();
     }
 
     @GET
     @Path("links/{token}")
     @Produces("*/*")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "downloadExport",
             summary = "Download an export",
@@ -118,6 +118,6 @@ public class ExportsResource {
             // JAX-RS calls this method for HEAD too, which must not use up the link.
             return RestProblems.response(Problem.of(405));
         }
-        return fetching.fetch(token).map(Downloads::stream).orElseThrow(Requests::notFound);
+        return codeDownloadService.fetch(token).map(FileDownloads::stream).orElseThrow(RequestValidation::notFound);
     }
 }

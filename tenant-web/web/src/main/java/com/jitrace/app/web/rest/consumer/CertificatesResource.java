@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.certificate.CertifyingOwners;
-import com.jitrace.app.consumer.certificate.StatusLists;
+import com.jitrace.app.consumer.certificate.CredentialStatusListService;
+import com.jitrace.app.consumer.certificate.OwnerCertificateService;
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.nimbusds.jwt.JWT;
@@ -42,10 +42,10 @@ public class CertificatesResource {
             String sha256) {}
 
     @Inject
-    private CertifyingOwners certifying;
+    private OwnerCertificateService ownerCertificateService;
 
     @Inject
-    private StatusLists lists;
+    private CredentialStatusListService credentialStatusListService;
 
     @Inject
     private AnonymousRateLimits rateLimits;
@@ -57,12 +57,12 @@ public class CertificatesResource {
     @Path("checks")
     @Consumes("application/json")
     @Operation(operationId = "checkCertificate", summary = "Check whether a certificate is still valid")
-    @APIResponseSchema(value = OwnableItemAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = OwnableItemResponse.class, responseCode = "200")
     public JsonObject check(CertificateCheck request, @BeanParam AnswerLanguage language) {
-        return certifying
+        return ownerCertificateService
                 .check(request.sha256())
                 .map(known -> OwnableItemJson.ofCertificate(known.item(), language.ofConsumer(), known.holds()))
-                .orElseThrow(Requests::notFound);
+                .orElseThrow(RequestValidation::notFound);
     }
 
     @GET
@@ -92,8 +92,9 @@ public class CertificatesResource {
         OwnerCalls.unlessTooSoon(rateLimits.readStatusList(ClientAddress.of(http)));
         boolean jwt =
                 format.equals("jwt") || String.valueOf(http.getHeader("Accept")).startsWith(JWT);
-        Response.ResponseBuilder answer = Response.ok(
-                        lists.list(ref, purpose, list, jwt).orElseThrow(Requests::notFound))
+        Response.ResponseBuilder answer = Response.ok(credentialStatusListService
+                        .list(ref, purpose, list, jwt)
+                        .orElseThrow(RequestValidation::notFound))
                 .header("Access-Control-Allow-Origin", "*")
                 .header("Vary", "Accept");
         return (jwt ? answer.type(JWT) : answer).build();

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.Regions;
@@ -58,7 +58,7 @@ public class CitiesResource {
                         byRegion.putIfAbsent(city.region(), NamedPlace.of(city.name(), city.region(), language)));
         Regions.named(name).forEach(region -> byRegion.putIfAbsent(region, NamedPlace.of("", region, language)));
         Countries.named(name)
-                .map(Areas::onChain)
+                .map(AreaHierarchy::onChain)
                 .ifPresent(country -> byRegion.put(country, NamedPlace.of("", country, language)));
         return List.copyOf(byRegion.values());
     }

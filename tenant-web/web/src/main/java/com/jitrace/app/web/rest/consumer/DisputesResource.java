@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.dispute.DisputeCase;
-import com.jitrace.app.consumer.dispute.DisputingRegistrations;
+import com.jitrace.app.consumer.dispute.DisputeService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -49,47 +49,47 @@ public class DisputesResource {
     private OwnerCalls calls;
 
     @Inject
-    private GuessPrices guesses;
+    private GuessProofOfWork guessProofOfWork;
 
     @Inject
-    private DisputingRegistrations disputing;
+    private DisputeService disputeService;
 
     @POST
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "openDispute", summary = "Tell the brand that the item was bought new")
     public DisputeAnswer open(@BeanParam ItemAddress address, DisputeRequest request) {
         OwnableItem item = calls.item(address);
-        return DisputeAnswer.of(guesses.hiddenCode(
+        return DisputeAnswer.of(guessProofOfWork.hiddenCode(
                 item,
                 request.inner(),
                 request.k(),
-                () -> disputing.open(item, request.inner(), request.k(), request.words())));
+                () -> disputeService.open(item, request.inner(), request.k(), request.words())));
     }
 
     @POST
     @Path("readings")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "readDispute", summary = "Get the stage of a dispute")
     public DisputeAnswer follow(@BeanParam ItemAddress address, DisputeKey request) {
-        return DisputeAnswer.of(disputing.follow(calls.item(address), request.k()));
+        return DisputeAnswer.of(disputeService.follow(calls.item(address), request.k()));
     }
 
     @POST
     @Path("erasures")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "eraseDisputeWords", summary = "Erase what the buyer wrote in a dispute")
     public void erase(@BeanParam ItemAddress address, DisputeKey request) {
-        disputing.eraseWords(calls.item(address), request.k());
+        disputeService.eraseWords(calls.item(address), request.k());
     }
 
     @POST
     @Path("answers")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "answerDispute",
             summary = "Answer a dispute as the owner",
             description = "Signed with the act dispute; for is the answer.")
     public void answer(@BeanParam ItemAddress address, SignedRequest request) {
-        OwnerCalls.granted(disputing.answer(calls.item(address), request.signed()));
+        OwnerCalls.granted(disputeService.answer(calls.item(address), request.signed()));
     }
 }

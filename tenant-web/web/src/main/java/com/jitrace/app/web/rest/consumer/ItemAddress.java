@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.ws.rs.PathParam;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -33,7 +33,7 @@ public class ItemAddress {
 
     void refuseMalformedGtin() {
         if (!gtin.matches("[0-9]{14}")) {
-            throw Requests.refuse("GTIN", "A GTIN in this address has 14 digits.");
+            throw RequestValidation.refuse("GTIN", "A GTIN in this address has 14 digits.");
         }
     }
 }

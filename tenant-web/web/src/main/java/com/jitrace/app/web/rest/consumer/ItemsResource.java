@@ -1,26 +1,26 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.availability.AnsweringScans;
-import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.availability.ScanVerdictService;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.verification.ConsumerLocations;
 import com.jitrace.app.consumer.verification.ProvableVerdict;
-import com.jitrace.app.consumer.verification.Proving;
-import com.jitrace.app.consumer.verification.State;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.consumer.verification.VerdictProofBuilder;
+import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Countries;
-import com.jitrace.app.geo.Towns;
+import com.jitrace.app.geo.NearestTownFinder;
 import com.jitrace.app.geo.TypedPlace;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.publicpage.PassportLinks;
 import com.jitrace.app.web.rest.HasAlternatives;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.address.ClientAddress;
 import com.jitrace.app.web.security.address.RegionSources;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -79,13 +79,13 @@ public class ItemsResource {
     }
 
     @Inject
-    private AnsweringScans scans;
+    private ScanVerdictService scanVerdictService;
 
     @Inject
-    private Proving proving;
+    private VerdictProofBuilder verdictProofBuilder;
 
     @Inject
-    private GuessPrices guesses;
+    private GuessProofOfWork guessProofOfWork;
 
     @Inject
     private HttpServletRequest http;
@@ -147,7 +147,7 @@ public class ItemsResource {
             For programs, a guessable serial has the state `UNKNOWN` with the reason `serial.guessable` and the list \
             `possibleRecalls`, or `RECALLED` if the whole product is. Without a GTIN, its page names only the brand.\
             """)
-    @APIResponseSchema(value = VerdictAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = VerdictResponse.class, responseCode = "200")
     public Response verdict(
             @BeanParam ItemAddress address,
             @QueryParam("region")
@@ -171,10 +171,10 @@ public class ItemsResource {
                     @Nullable
                     String data,
             @QueryParam("c") @Parameter(description = "The signature in the link of an NFC tap") @Nullable String mac) {
-        UnaryOperator<Visit> tapping =
+        UnaryOperator<PageVisit> tapping =
                 visit -> data == null || mac == null || !http.getMethod().equals("GET")
                         ? visit
-                        : visit.withTap(scans.redeemTap(address.serial(), data, mac, visit));
+                        : visit.withTap(scanVerdictService.redeemTap(address.serial(), data, mac, visit));
         address.refuseMalformedGtin();
         CheckLocation location = location(
                         Optional.ofNullable(region),
@@ -187,7 +187,7 @@ public class ItemsResource {
     @POST
     @Path("checks")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "checkItemAtPlace", summary = "Get the verdict for a region or city", description = """
             **The reasons for a place**
 
@@ -206,11 +206,11 @@ public class ItemsResource {
             | outside the city or region where the item was sold | `place.sold-elsewhere` | not compared, because \
             sold items can be posted or given away |\
             """)
-    @APIResponseSchema(value = VerdictAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = VerdictResponse.class, responseCode = "200")
     public Response check(@BeanParam ItemAddress address, PlaceCheck request) {
         address.refuseMalformedGtin();
         CheckLocation location = location(request.region(), request.division(), request.near())
-                .orElseGet(() -> CheckLocation.named(area(Requests.text(request.city(), "city"))));
+                .orElseGet(() -> CheckLocation.named(area(RequestValidation.text(request.city(), "city"))));
         return answer(address, location, Optional.empty(), UnaryOperator.identity());
     }
 
@@ -219,20 +219,20 @@ public class ItemsResource {
             Optional<String> region, Optional<String> division, Optional<List<String>> near) {
         if (near.isPresent()) {
             return Optional.of(ConsumerLocations.near(near.get())
-                    .orElseThrow(() -> Requests.refuse(
+                    .orElseThrow(() -> RequestValidation.refuse(
                             "DIVISION",
-                            "\"near\" takes 1 to " + Towns.CITIES_MAX
+                            "\"near\" takes 1 to " + NearestTownFinder.CITIES_MAX
                                     + " codes of prefectures, towns or regions, like CN-4405.")));
         } else if (region.isPresent() && !region.get().matches(REGION) && !Countries.known(region.get())) {
-            throw Requests.refuse("REGION", "The region must be an ISO 3166-2 code like DE-HH.");
+            throw RequestValidation.refuse("REGION", "The region must be an ISO 3166-2 code like DE-HH.");
         } else if (division.isEmpty()) {
             return region.map(CheckLocation::named);
         }
         return Optional.of(
                 ConsumerLocations.ofDivision(division.get())
-                        .filter(named -> Areas.contains(region.orElse("*"), named.area()))
+                        .filter(named -> AreaHierarchy.contains(region.orElse("*"), named.area()))
                         .orElseThrow(
-                                () -> Requests.refuse(
+                                () -> RequestValidation.refuse(
                                         "DIVISION",
                                         "The division must be the code of a prefecture, county or town like CN-4405, in the region if one is sent.")));
     }
@@ -252,7 +252,7 @@ public class ItemsResource {
                 .distinct()
                 .toList();
         if (Cities.onlyRegion(city).isEmpty()) {
-            throw Requests.refuse(
+            throw RequestValidation.refuse(
                     "CITY",
                     regions.isEmpty()
                             ? "No city of this name is known; send \"region\" instead."
@@ -263,20 +263,20 @@ public class ItemsResource {
     }
 
     private Response answer(
-            ItemAddress address, CheckLocation location, Optional<String> language, UnaryOperator<Visit> tapping) {
-        ProvableVerdict answer = scans.checkToProve(
+            ItemAddress address, CheckLocation location, Optional<String> language, UnaryOperator<PageVisit> tapping) {
+        ProvableVerdict answer = scanVerdictService.checkToProve(
                 address.namedGtin(),
                 address.serial(),
                 location,
-                tapping.apply(Visit.of(http.getMethod(), ClientAddress.of(http), http::getHeader)
+                tapping.apply(PageVisit.of(http.getMethod(), ClientAddress.of(http), http::getHeader)
                         .withGuess(RegionSources.guess(http))));
         Verdict verdict = answer.verdict();
-        if (verdict.state() == State.UNKNOWN && !verdict.isGuessable()) {
-            guesses.unknownCode(address.serial());
+        if (verdict.state() == VerdictState.UNKNOWN && !verdict.isGuessable()) {
+            guessProofOfWork.unknownCode(address.serial());
         }
         String json = VerdictJson.text(
                 verdict,
-                proving.prove(answer),
+                verdictProofBuilder.prove(answer),
                 language.flatMap(Languages::ofConsumer).orElse(Language.ENGLISH));
         if (http.getAttribute(PassportLinks.FORWARDED_PASSPORT) instanceof JsonObject passport) {
             JsonObjectBuilder both = JsonFactory.object();

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.ownership.HandingOn;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.consumer.ownership.HandoverService;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -61,25 +61,26 @@ public class OffersResource {
     private OwnerCalls calls;
 
     @Inject
-    private HandingOn handing;
+    private HandoverService handoverService;
 
     @POST
     @Path("offers")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "openOffer", summary = "Create an invitation to take an item over")
     public void invite(@BeanParam ItemAddress address, OfferRequest request) {
-        OwnerCalls.granted(handing.invite(
+        OwnerCalls.granted(handoverService.invite(
                 calls.item(address), request.signed(), request.offerSig().orElse("")));
     }
 
     @POST
     @Path("offers/readings")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "readOffer", summary = "Get an invitation's expiry and who accepted it")
     public OfferAnswer read(@BeanParam ItemAddress address, OfferReading request) {
-        HandingOn.OpenOffer offer = OwnerCalls.granted(handing.find(calls.item(address), request.invite()));
+        HandoverService.OpenOffer offer =
+                OwnerCalls.granted(handoverService.find(calls.item(address), request.invite()));
         return new OfferAnswer(
                 offer.notAfter(), offer.isPresent(), offer.taker().key());
     }
@@ -87,35 +88,36 @@ public class OffersResource {
     @POST
     @Path("offers/acceptances")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "acceptOffer", summary = "Accept an invitation to take the item over")
     @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
     public Response accept(@BeanParam ItemAddress address, OfferAcceptance request) {
-        return OwnerCalls.waiting(handing.accept(
+        return OwnerCalls.waiting(handoverService.accept(
                 calls.item(address),
                 request.invite(),
-                new HandingOn.Acceptance(request.k(), request.byInvite(), request.byTaker())));
+                new HandoverService.Acceptance(request.k(), request.byInvite(), request.byTaker())));
     }
 
     @POST
     @Path("offers/cancellations")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "cancelOffer",
             summary = "End an invitation",
             description = "Signed with the act cancel; for is empty.")
     public void cancel(@BeanParam ItemAddress address, SignedRequest request) {
-        OwnerCalls.granted(handing.cancel(calls.item(address), request.signed()));
+        OwnerCalls.granted(handoverService.cancel(calls.item(address), request.signed()));
     }
 
     @POST
     @Path("transfers")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "transferItem", summary = "Hand the item over")
     @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
     public Response handOver(@BeanParam ItemAddress address, OwnerTransfer request) {
-        return OwnerCalls.waiting(handing.handOver(calls.item(address), request.invite(), request.k(), request.sig()));
+        return OwnerCalls.waiting(
+                handoverService.handOver(calls.item(address), request.invite(), request.k(), request.sig()));
     }
 }

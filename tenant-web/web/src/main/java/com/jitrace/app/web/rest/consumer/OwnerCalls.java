@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
-import com.jitrace.app.consumer.ownership.OwnableItems;
+import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
 import com.jitrace.app.consumer.ownership.OwnerRefusal;
 import com.jitrace.app.text.Language;
@@ -19,22 +19,23 @@ class OwnerCalls {
     private static final int UNPROCESSABLE = 422;
     private static final int TOO_MANY = 429;
 
-    private final OwnableItems items;
-    private final GuessPrices guesses;
+    private final OwnableItemFinder ownableItemFinder;
+    private final GuessProofOfWork guessProofOfWork;
 
     @Inject
-    OwnerCalls(OwnableItems items, GuessPrices guesses) {
-        this.items = items;
-        this.guesses = guesses;
+    OwnerCalls(OwnableItemFinder ownableItemFinder, GuessProofOfWork guessProofOfWork) {
+        this.ownableItemFinder = ownableItemFinder;
+        this.guessProofOfWork = guessProofOfWork;
     }
 
     OwnableItem item(ItemAddress address) {
-        return items.find(address.serial())
+        return ownableItemFinder
+                .find(address.serial())
                 .filter(item -> address.namedGtin()
                         .map(item.issued().gtin().value()::equals)
                         .orElse(true))
                 .orElseThrow(() -> {
-                    guesses.unknownCode(address.serial());
+                    guessProofOfWork.unknownCode(address.serial());
                     return refusal(OwnerRefusal.UNKNOWN_CODE);
                 });
     }

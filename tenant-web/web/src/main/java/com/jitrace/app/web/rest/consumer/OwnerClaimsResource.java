@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.ownership.ClaimingItems;
+import com.jitrace.app.consumer.ownership.ItemClaimService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.Purchase;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.web.rest.HasAlternatives;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -57,10 +57,10 @@ public class OwnerClaimsResource {
 
         Optional<Purchase> purchase() {
             try {
-                return region.map(
-                        named -> new Purchase(named, city.orElse(""), LocalDate.parse(Requests.text(day, "day"))));
+                return region.map(named ->
+                        new Purchase(named, city.orElse(""), LocalDate.parse(RequestValidation.text(day, "day"))));
             } catch (DateTimeParseException e) {
-                throw Requests.refuse("FIELD_FORM", "The day is written like 2026-12-24.");
+                throw RequestValidation.refuse("FIELD_FORM", "The day is written like 2026-12-24.");
             }
         }
     }
@@ -69,28 +69,28 @@ public class OwnerClaimsResource {
     private OwnerCalls calls;
 
     @Inject
-    private GuessPrices guesses;
+    private GuessProofOfWork guessProofOfWork;
 
     @Inject
-    private ClaimingItems claiming;
+    private ItemClaimService itemClaimService;
 
     @POST
     @Path("checks")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "checkHiddenCode",
             summary = "Compare the hidden code",
             description = "Records nothing, but wrong codes are counted and slow the client down.")
     public void check(@BeanParam ItemAddress address, HiddenCodeCheck request) {
         OwnableItem item = calls.item(address);
-        OwnerCalls.granted(
-                guesses.hiddenCode(item, request.inner(), "", () -> claiming.checkHiddenCode(item, request.inner())));
+        OwnerCalls.granted(guessProofOfWork.hiddenCode(
+                item, request.inner(), "", () -> itemClaimService.checkHiddenCode(item, request.inner())));
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "claimItem", summary = "Become the first owner", description = """
             A right hidden code is refused with `CONTRADICTS_RECORD` if the unsold item is missing, lost or recorded \
             far away, with `NOT_FOR_SALE` if it is not released, with `CODE_KNOWN` after a return, a dispute or one \
@@ -101,10 +101,10 @@ public class OwnerClaimsResource {
     @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
     public Response claim(@BeanParam ItemAddress address, OwnerClaim request) {
         OwnableItem item = calls.item(address);
-        return OwnerCalls.waiting(guesses.hiddenCode(
+        return OwnerCalls.waiting(guessProofOfWork.hiddenCode(
                 item,
                 request.inner(),
                 request.k(),
-                () -> claiming.claim(item, request.inner(), request.k(), request.sig(), request.purchase())));
+                () -> itemClaimService.claim(item, request.inner(), request.k(), request.sig(), request.purchase())));
     }
 }

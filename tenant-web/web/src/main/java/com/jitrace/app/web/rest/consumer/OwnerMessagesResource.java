@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.message.AnsweringOwnerMail;
-import com.jitrace.app.consumer.message.RenewingPushAddresses;
+import com.jitrace.app.consumer.message.OwnerMailLinkService;
+import com.jitrace.app.consumer.message.PushAddressRenewalService;
 import com.jitrace.app.consumer.push.PushIdentity;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
@@ -30,7 +30,7 @@ public class OwnerMessagesResource {
             @Schema(description = "The end of the letter's link")
             String token,
 
-            AnsweringOwnerMail.MailChoice choice) {}
+            OwnerMailLinkService.MailChoice choice) {}
 
     public record PushRenewal(
             @Schema(description = "The first five symbols of the owner's codes; at most 100")
@@ -42,13 +42,13 @@ public class OwnerMessagesResource {
             @Schema(description = "The new ones") String renewed) {}
 
     @Inject
-    private RenewingPushAddresses renewing;
+    private PushAddressRenewalService pushAddressRenewalService;
 
     @Inject
     private PushIdentity identity;
 
     @Inject
-    private AnsweringOwnerMail answering;
+    private OwnerMailLinkService ownerMailLinkService;
 
     @Inject
     private AnonymousRateLimits visitors;
@@ -69,7 +69,7 @@ public class OwnerMessagesResource {
     @Operation(operationId = "answerOwnerMail", summary = "Confirm or erase an address by its link")
     public void answer(OwnerMailChoice request) {
         OwnerCalls.unlessTooSoon(visitors.useLink(ClientAddress.of(http)));
-        OwnerCalls.granted(answering.answer(request.token(), request.choice()));
+        OwnerCalls.granted(ownerMailLinkService.answer(request.token(), request.choice()));
     }
 
     @POST
@@ -78,6 +78,6 @@ public class OwnerMessagesResource {
     @Operation(operationId = "renewOwnerPush", summary = "Replace a push subscription")
     public void renew(PushRenewal request) {
         OwnerCalls.unlessTooSoon(visitors.useLink(ClientAddress.of(http)));
-        OwnerCalls.granted(renewing.renew(request.batches(), request.earlier(), request.renewed()));
+        OwnerCalls.granted(pushAddressRenewalService.renew(request.batches(), request.earlier(), request.renewed()));
     }
 }

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.certificate.CertifyingOwners;
+import com.jitrace.app.consumer.certificate.OwnerCertificateService;
 import com.jitrace.app.consumer.ownership.OwnerRequest;
-import com.jitrace.app.consumer.ownership.ShowingOwnership;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.consumer.ownership.OwnershipProofService;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
@@ -35,10 +35,10 @@ public class OwnerProofsResource {
     private OwnerCalls calls;
 
     @Inject
-    private ShowingOwnership showing;
+    private OwnershipProofService ownershipProofService;
 
     @Inject
-    private CertifyingOwners certifying;
+    private OwnerCertificateService ownerCertificateService;
 
     @Inject
     private AnonymousRateLimits visitors;
@@ -49,44 +49,45 @@ public class OwnerProofsResource {
     @POST
     @Path("proofs")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "openProofLink",
             summary = "Create a link that proves ownership",
             description = "Signed with the act show; for is up to 120 characters.")
     public ProofLinkAnswer show(@BeanParam ItemAddress address, SignedRequest request) {
-        return new ProofLinkAnswer(OwnerCalls.granted(showing.show(calls.item(address), request.signed())));
+        return new ProofLinkAnswer(
+                OwnerCalls.granted(ownershipProofService.show(calls.item(address), request.signed())));
     }
 
     @POST
     @Path("proofs/endings")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "endProofLink",
             summary = "End a proof link",
             description = "Signed with the act end; for is the link's number.")
     public void end(@BeanParam ItemAddress address, SignedRequest request) {
-        OwnerCalls.granted(showing.end(calls.item(address), request.signed()));
+        OwnerCalls.granted(ownershipProofService.end(calls.item(address), request.signed()));
     }
 
     @POST
     @Path("proofs/answers")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "answerProofChallenge",
             summary = "Answer a viewer's challenge to a proof link",
             description = "Signed with the act answer; for is four digits.")
     public void answer(@BeanParam ItemAddress address, SignedRequest request) {
-        OwnerCalls.granted(showing.answer(calls.item(address), request.signed()));
+        OwnerCalls.granted(ownershipProofService.answer(calls.item(address), request.signed()));
     }
 
     @POST
     @Path("certificates")
     @Produces({"application/pdf", "application/vc", "application/vc+jwt"})
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "createCertificate",
             summary = "Get a certificate as a file",
@@ -102,7 +103,9 @@ public class OwnerProofsResource {
     public Response certify(@BeanParam ItemAddress address, SignedRequest request, @BeanParam AnswerLanguage language) {
         OwnerRequest signed = request.signed();
         OwnerCalls.unlessTooSoon(visitors.drawPaper(ClientAddress.of(http)));
-        byte[] file = OwnerCalls.granted(certifying.certify(calls.item(address), signed, language.ofConsumer()));
-        return Response.ok(file, CertifyingOwners.FORMS.get(signed.subject())).build();
+        byte[] file =
+                OwnerCalls.granted(ownerCertificateService.certify(calls.item(address), signed, language.ofConsumer()));
+        return Response.ok(file, OwnerCertificateService.FORMS.get(signed.subject()))
+                .build();
     }
 }

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.message.MessageChoices;
-import com.jitrace.app.consumer.message.SubscribingOwners;
+import com.jitrace.app.consumer.message.OwnerSubscriptionService;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
@@ -63,7 +63,7 @@ public class OwnerSubscriptionsResource {
     private OwnerCalls calls;
 
     @Inject
-    private SubscribingOwners subscribing;
+    private OwnerSubscriptionService ownerSubscriptionService;
 
     @Inject
     private AnonymousRateLimits visitors;
@@ -74,7 +74,7 @@ public class OwnerSubscriptionsResource {
     @POST
     @Path("readings")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "readOwnerSubscriptions", summary = "See where an owner is told", description = """
             Signed with the act subscriptions; for is empty.
 
@@ -96,13 +96,13 @@ public class OwnerSubscriptionsResource {
             with. A push message is the JSON `{kind,tag,title,body,link}`.\
             """)
     public OwnerSubscriptions read(@BeanParam ItemAddress address, SignedRequest request) {
-        return OwnerSubscriptions.of(subscribing.read(calls.item(address), request.signed()));
+        return OwnerSubscriptions.of(ownerSubscriptionService.read(calls.item(address), request.signed()));
     }
 
     @POST
     @Path("push")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "subscribeOwnerByPush",
             summary = "Send messages to a phone",
@@ -110,13 +110,13 @@ public class OwnerSubscriptionsResource {
     public OwnerSubscriptions addPhone(
             @BeanParam ItemAddress address, SignedRequest request, @BeanParam AnswerLanguage language) {
         return OwnerSubscriptions.of(
-                subscribing.addPhone(calls.item(address), request.signed(), language.ofConsumer()));
+                ownerSubscriptionService.addPhone(calls.item(address), request.signed(), language.ofConsumer()));
     }
 
     @POST
     @Path("mail")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "subscribeOwnerByMail",
             summary = "Send messages to a mail address",
@@ -124,30 +124,31 @@ public class OwnerSubscriptionsResource {
     public OwnerSubscriptions setMail(
             @BeanParam ItemAddress address, SignedRequest request, @BeanParam AnswerLanguage language) {
         OwnerCalls.unlessTooSoon(visitors.giveMailAddress(ClientAddress.of(http)));
-        return OwnerSubscriptions.of(subscribing.setMail(calls.item(address), request.signed(), language.ofConsumer()));
+        return OwnerSubscriptions.of(
+                ownerSubscriptionService.setMail(calls.item(address), request.signed(), language.ofConsumer()));
     }
 
     @POST
     @Path("news")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "chooseOwnerNews",
             summary = "Choose to get the brand's news",
             description = "Signed with the act news; for is yes or no.")
     public OwnerSubscriptions chooseNews(@BeanParam ItemAddress address, SignedRequest request) {
-        return OwnerSubscriptions.of(subscribing.chooseNews(calls.item(address), request.signed()));
+        return OwnerSubscriptions.of(ownerSubscriptionService.chooseNews(calls.item(address), request.signed()));
     }
 
     @POST
     @Path("endings")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "unsubscribeOwner",
             summary = "Erase an owner's phones or address",
             description = "Signed with the act unsubscribe; for is push or mail.")
     public OwnerSubscriptions erase(@BeanParam ItemAddress address, SignedRequest request) {
-        return OwnerSubscriptions.of(subscribing.erase(calls.item(address), request.signed()));
+        return OwnerSubscriptions.of(ownerSubscriptionService.erase(calls.item(address), request.signed()));
     }
 }

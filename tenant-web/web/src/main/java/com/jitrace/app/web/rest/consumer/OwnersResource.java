@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.ownership.ErasingOwnerWords;
-import com.jitrace.app.consumer.ownership.FlaggingItems;
+import com.jitrace.app.consumer.ownership.ItemFlagService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
-import com.jitrace.app.consumer.ownership.OwnerRelay;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.consumer.ownership.OwnerActSubmitter;
+import com.jitrace.app.consumer.ownership.OwnerTextEraser;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.sync.chainstatus.ChainRules;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.chain.entry.OwnersWord;
 import jakarta.enterprise.context.RequestScoped;
@@ -42,30 +42,31 @@ public class OwnersResource {
     private OwnerCalls calls;
 
     @Inject
-    private OwnerRelay relay;
+    private OwnerActSubmitter ownerActSubmitter;
 
     @Inject
-    private FlaggingItems flagging;
+    private ItemFlagService itemFlagService;
 
     @Inject
     private ChainRules rules;
 
     @Inject
-    private ErasingOwnerWords erasing;
+    private OwnerTextEraser ownerTextEraser;
 
     @GET
     @Path("owner")
     @Operation(operationId = "getOwner", summary = "Get the owner, and the data to sign for a change")
-    @APIResponseSchema(value = OwnableItemAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = OwnableItemResponse.class, responseCode = "200")
     public JsonObject owner(@BeanParam ItemAddress address, @BeanParam AnswerLanguage language) {
         OwnableItem item = calls.item(address);
-        return OwnableItemJson.withCode(item, language.ofConsumer(), rules.haveRenounce(), relay.isWaiting(item));
+        return OwnableItemJson.withCode(
+                item, language.ofConsumer(), rules.haveRenounce(), ownerActSubmitter.isWaiting(item));
     }
 
     @POST
     @Path("flags")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "flagItem",
             summary = "Record an owner's statement, such as stolen",
@@ -76,20 +77,20 @@ public class OwnersResource {
         OwnersWord.Kind kind = Stream.of(OwnersWord.Kind.values())
                 .filter(one -> one.written().equals(request.act()))
                 .findFirst()
-                .orElseThrow(
-                        () -> Requests.refuse("FIELD_FORM", "The act is stolen, found, withdraw, veto or renounce."));
-        return OwnerCalls.waiting(flagging.flag(calls.item(address), kind, request.sig()));
+                .orElseThrow(() -> RequestValidation.refuse(
+                        "FIELD_FORM", "The act is stolen, found, withdraw, veto or renounce."));
+        return OwnerCalls.waiting(itemFlagService.flag(calls.item(address), kind, request.sig()));
     }
 
     @POST
     @Path("erasures")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "eraseOwnerWords",
             summary = "Erase what owners typed",
             description = "Signed with the act erase; for is empty.")
     public void erase(@BeanParam ItemAddress address, SignedRequest request) {
-        OwnerCalls.granted(erasing.erase(calls.item(address), request.signed()));
+        OwnerCalls.granted(ownerTextEraser.erase(calls.item(address), request.signed()));
     }
 }

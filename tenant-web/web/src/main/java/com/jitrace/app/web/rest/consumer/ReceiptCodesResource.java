@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.ownership.IssuingReceiptCodes;
+import com.jitrace.app.consumer.ownership.ReceiptCodeService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -40,10 +40,10 @@ public class ReceiptCodesResource {
             String expires) {}
 
     @Inject
-    private IssuingReceiptCodes issuing;
+    private ReceiptCodeService receiptCodeService;
 
     @POST
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "issueReceiptCode", summary = "Hand a sold item to its buyer", description = """
             For the seller, within 30 minutes after the sale became final. A second code replaces the first.
 
@@ -54,8 +54,8 @@ public class ReceiptCodesResource {
             {"code": "7F3KQXSJM1BPHGQSPCDN"}
             """))
     public ReceiptCodeAnswer issue(ReceiptCodeRequest request) {
-        IssuingReceiptCodes.ReceiptCode code =
-                OwnerCalls.granted(issuing.issue(request.code(), request.inner().orElse("")));
+        ReceiptCodeService.ReceiptCode code = OwnerCalls.granted(
+                receiptCodeService.issue(request.code(), request.inner().orElse("")));
         return new ReceiptCodeAnswer(code.url(), code.expires().toString());
     }
 }

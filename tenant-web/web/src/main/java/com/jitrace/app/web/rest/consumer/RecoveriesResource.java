@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.consumer.ownership.ItemRecoveryService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.OwnerAnswer;
-import com.jitrace.app.consumer.ownership.RecoveringItems;
 import com.jitrace.app.consumer.ownership.RecoveryCase;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -53,52 +53,52 @@ public class RecoveriesResource {
     private OwnerCalls calls;
 
     @Inject
-    private GuessPrices guesses;
+    private GuessProofOfWork guessProofOfWork;
 
     @Inject
-    private RecoveringItems recovering;
+    private ItemRecoveryService itemRecoveryService;
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "askForRecovery", summary = "Ask the brand for a new key")
     public RecoveryAnswer ask(@BeanParam ItemAddress address, RecoveryRequest request) {
         OwnableItem item = calls.item(address);
-        return RecoveryAnswer.of(guesses.hiddenCode(
+        return RecoveryAnswer.of(guessProofOfWork.hiddenCode(
                 item,
                 request.inner(),
                 request.k(),
-                () -> recovering.ask(item, request.inner(), request.k(), request.words())));
+                () -> itemRecoveryService.ask(item, request.inner(), request.k(), request.words())));
     }
 
     @POST
     @Path("readings")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "readRecovery", summary = "Get the stage of a recovery")
     public RecoveryAnswer follow(@BeanParam ItemAddress address, RecoveryKey request) {
-        return RecoveryAnswer.of(recovering.follow(calls.item(address), request.k()));
+        return RecoveryAnswer.of(itemRecoveryService.follow(calls.item(address), request.k()));
     }
 
     @POST
     @Path("cancellations")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "cancelRecovery", summary = "Cancel the request for a new key")
     public void withdraw(@BeanParam ItemAddress address, RecoveryKey request) {
-        recovering.withdraw(calls.item(address), request.k());
+        itemRecoveryService.withdraw(calls.item(address), request.k());
     }
 
     @POST
     @Path("completions")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "completeRecovery",
             summary = "Finish a recovery",
             description = "Possible 14 days after the brand's announcement.")
     @APIResponseSchema(value = OwnerSequence.class, responseCode = "202")
     public Response finish(@BeanParam ItemAddress address, RecoveryCompletion request) {
-        return OwnerCalls.waiting(recovering.finish(calls.item(address), request.k(), request.sig()));
+        return OwnerCalls.waiting(itemRecoveryService.finish(calls.item(address), request.k(), request.sig()));
     }
 }

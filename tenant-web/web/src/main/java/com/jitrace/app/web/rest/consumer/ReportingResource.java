@@ -1,16 +1,16 @@
 package com.jitrace.app.web.rest.consumer;
 
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.consumer.report.ReportedPlace;
-import com.jitrace.app.consumer.report.Reporting;
-import com.jitrace.app.consumer.reportpdf.CapturingVerdicts;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.consumer.reportpdf.VerdictCaptureService;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Languages;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -64,10 +64,10 @@ public class ReportingResource {
             String evidence) {}
 
     @Inject
-    private Reporting reporting;
+    private ProblemReportService problemReportService;
 
     @Inject
-    private CapturingVerdicts fixing;
+    private VerdictCaptureService verdictCaptureService;
 
     @Inject
     private AnonymousRateLimits rateLimits;
@@ -77,7 +77,7 @@ public class ReportingResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "reportProblem",
             summary = "Report a problem with an item",
@@ -86,10 +86,11 @@ public class ReportingResource {
     public Response report(@BeanParam ItemAddress address, ConsumerReportRequest request) {
         address.refuseMalformedGtin();
         ReportKind kind = ReportKind.named(request.kind())
-                .orElseThrow(() -> Requests.refuse("KIND", "The kind is one of " + List.of(ReportKind.values()) + "."));
+                .orElseThrow(() ->
+                        RequestValidation.refuse("KIND", "The kind is one of " + List.of(ReportKind.values()) + "."));
         ReportedPlace place = ReportedPlace.read(
                         request.region().orElse(""), request.city().orElse(""))
-                .orElseThrow(() -> Requests.refuse(
+                .orElseThrow(() -> RequestValidation.refuse(
                         "REGION", "The region must be an ISO 3166-2 code like DE-HH, or the name of one region."));
         long wait = rateLimits.report(ClientAddress.of(http));
         if (wait > 0) {
@@ -99,22 +100,23 @@ public class ReportingResource {
         String gtin = address.gtin();
         String serial = address.serial();
         Language language = request.language().flatMap(Languages::ofConsumer).orElse(Language.ENGLISH);
-        CapturingVerdicts.Fixed fixed = fixing.fix(Optional.of(gtin), serial, place.location(), language);
-        Reporting.Outcome outcome = reporting.report(
+        VerdictCaptureService.Fixed fixed =
+                verdictCaptureService.fix(Optional.of(gtin), serial, place.location(), language);
+        ProblemReportService.Outcome outcome = problemReportService.report(
                 new ProblemReport.Subject(gtin, serial, fixed.seen()),
                 new ReportWords(
                         kind, request.details().orElse(""), request.shop().orElse(""), place.region(), place.city()),
                 List.of(),
                 fixed.answered());
-        if (outcome instanceof Reporting.NotReported not) {
-            return Answers.refused(
+        if (outcome instanceof ProblemReportService.NotReported not) {
+            return RestResponses.refused(
                     "NOT_REPORTED",
                     "Nothing was kept",
                     not.codes().stream()
-                            .map(code -> Answers.Fault.of("report", code))
+                            .map(code -> RestResponses.Fault.of("report", code))
                             .toList());
         }
-        Reporting.Reported kept = (Reporting.Reported) outcome;
+        ProblemReportService.Reported kept = (ProblemReportService.Reported) outcome;
         String status = "/report/01/" + gtin + "/21/" + serial + "/" + kept.token();
         return Response.status(Response.Status.CREATED)
                 .entity(new ConsumerReportReceipt(kept.reference(), status, status + "/evidence.pdf"))

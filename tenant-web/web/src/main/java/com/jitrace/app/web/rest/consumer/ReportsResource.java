@@ -1,15 +1,15 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ReportFilter;
+import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportStatus;
 import com.jitrace.app.consumer.report.ReportWords;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -94,14 +94,18 @@ public class ReportsResource {
     public record ConsumerReportReply(
             @Schema(implementation = ReportStatus.class) String status,
 
-            @Schema(description = "For the consumer; up to " + HandlingReports.ANSWER_CHARACTERS_MAX + " characters")
+            @Schema(
+                    description =
+                            "For the consumer; up to " + ReportHandlingService.ANSWER_CHARACTERS_MAX + " characters")
             Optional<String> answer) {}
 
     public record ReportClosingRequest(
-            @Schema(description = "Ids of up to " + HandlingReports.CLOSED_REPORTS_MAX + " reports")
+            @Schema(description = "Ids of up to " + ReportHandlingService.CLOSED_REPORTS_MAX + " reports")
             List<String> reports,
 
-            @Schema(description = "For the consumers; 1 to " + HandlingReports.ANSWER_CHARACTERS_MAX + " characters")
+            @Schema(
+                    description =
+                            "For the consumers; 1 to " + ReportHandlingService.ANSWER_CHARACTERS_MAX + " characters")
             String answer) {}
 
     public record ReportClosing(
@@ -109,7 +113,7 @@ public class ReportsResource {
             int closed) {}
 
     @Inject
-    private HandlingReports handling;
+    private ReportHandlingService reportHandlingService;
 
     @GET
     @Operation(
@@ -118,7 +122,7 @@ public class ReportsResource {
             description = "Newest first, 200 in an answer.")
     @APIResponseSchema(value = ConsumerReport[].class, responseCode = "200")
     public Response all(
-            @BeanParam Slice slice,
+            @BeanParam PageParameters slice,
             @QueryParam("status") @Parameter(description = "NEW, OPEN or CLOSED") @Nullable String status,
             @QueryParam("kind") @Parameter(description = "The kind of report, like COPIED") @Nullable String kind,
             @QueryParam("product") @Parameter(description = "A product's id") @Nullable String product,
@@ -131,9 +135,9 @@ public class ReportsResource {
         if (status != null
                 && Arrays.stream(ReportStatus.values())
                         .noneMatch(one -> one.name().equals(status))) {
-            throw Requests.refuse("STATUS", "The status is NEW, OPEN or CLOSED.");
+            throw RequestValidation.refuse("STATUS", "The status is NEW, OPEN or CLOSED.");
         } else if (kind != null && ReportKind.named(kind).isEmpty()) {
-            throw Requests.refuse("KIND", "The kind is one of " + Arrays.toString(ReportKind.values()) + ".");
+            throw RequestValidation.refuse("KIND", "The kind is one of " + Arrays.toString(ReportKind.values()) + ".");
         }
         ReportFilter filter = new ReportFilter(
                 Objects.toString(status, ""),
@@ -141,8 +145,8 @@ public class ReportsResource {
                 Objects.toString(product, ""),
                 Objects.toString(text, ""));
         return slice.list(
-                HandlingReports.ROWS_MAX,
-                offset -> handling.all(filter, offset),
+                ReportHandlingService.ROWS_MAX,
+                offset -> reportHandlingService.all(filter, offset),
                 report -> ConsumerReport.of(report, Optional.empty()));
     }
 
@@ -150,7 +154,9 @@ public class ReportsResource {
     @Path("{id}")
     @Operation(operationId = "getConsumerReport", summary = "Get a consumer's report with its photos")
     public ConsumerReport one(@PathParam("id") String id) {
-        return ConsumerReport.of(handling.find(id).orElseThrow(Requests::notFound), Optional.of(handling.list(id)));
+        return ConsumerReport.of(
+                reportHandlingService.find(id).orElseThrow(RequestValidation::notFound),
+                Optional.of(reportHandlingService.list(id)));
     }
 
     @POST
@@ -163,11 +169,12 @@ public class ReportsResource {
             description =
                     "Closing deletes the consumers' contact data. A report that is closed already keeps its answer.")
     public ReportClosing close(ReportClosingRequest request) {
-        return new ReportClosing(handling.close(request.reports(), request.answer())
-                .orElseThrow(() -> Requests.refuse(
+        return new ReportClosing(reportHandlingService
+                .close(request.reports(), request.answer())
+                .orElseThrow(() -> RequestValidation.refuse(
                         "ANSWER",
-                        "Send at most " + HandlingReports.CLOSED_REPORTS_MAX + " reports, and an answer of 1 to "
-                                + HandlingReports.ANSWER_CHARACTERS_MAX + " characters.")));
+                        "Send at most " + ReportHandlingService.CLOSED_REPORTS_MAX + " reports, and an answer of 1 to "
+                                + ReportHandlingService.ANSWER_CHARACTERS_MAX + " characters.")));
     }
 
     @POST
@@ -182,14 +189,14 @@ public class ReportsResource {
         ReportStatus status = Arrays.stream(ReportStatus.values())
                 .filter(one -> one.name().equals(request.status()))
                 .findFirst()
-                .orElseThrow(() -> Requests.refuse("STATUS", "The status is NEW, OPEN or CLOSED."));
+                .orElseThrow(() -> RequestValidation.refuse("STATUS", "The status is NEW, OPEN or CLOSED."));
         String answer = request.answer().orElse("");
-        if (answer.length() > HandlingReports.ANSWER_CHARACTERS_MAX) {
-            throw Requests.refuse(
-                    "ANSWER", "An answer has at most " + HandlingReports.ANSWER_CHARACTERS_MAX + " characters.");
+        if (answer.length() > ReportHandlingService.ANSWER_CHARACTERS_MAX) {
+            throw RequestValidation.refuse(
+                    "ANSWER", "An answer has at most " + ReportHandlingService.ANSWER_CHARACTERS_MAX + " characters.");
         }
-        if (!handling.answer(id, status, answer)) {
-            throw Requests.notFound();
+        if (!reportHandlingService.answer(id, status, answer)) {
+            throw RequestValidation.notFound();
         }
     }
 
@@ -198,8 +205,8 @@ public class ReportsResource {
     @Allowed({Role.BRAND_ADMIN, Role.OPERATOR})
     @Operation(operationId = "eraseConsumerReport", summary = "Erase a report's words, photos and contact")
     public void erase(@PathParam("id") String id) {
-        if (!handling.erase(id)) {
-            throw Requests.notFound();
+        if (!reportHandlingService.erase(id)) {
+            throw RequestValidation.notFound();
         }
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.service.ReadingServiceBooks;
+import com.jitrace.app.consumer.service.ServiceBookViewService;
 import com.jitrace.app.consumer.service.ServiceEntry;
 import com.jitrace.app.web.rest.AnswerLanguage;
 import jakarta.enterprise.context.RequestScoped;
@@ -43,12 +43,12 @@ public class ServiceBookResource {
     private OwnerCalls calls;
 
     @Inject
-    private ReadingServiceBooks books;
+    private ServiceBookViewService serviceBookViewService;
 
     @GET
     @Operation(operationId = "getServiceBook", summary = "Get the warranty and the service book")
     public ServiceBookAnswer read(@BeanParam ItemAddress address, @BeanParam AnswerLanguage language) {
-        ReadingServiceBooks.ItemCare care = books.read(calls.item(address), language.ofConsumer());
+        ServiceBookViewService.ItemCare care = serviceBookViewService.read(calls.item(address), language.ofConsumer());
         return new ServiceBookAnswer(
                 care.warranty()
                         .map(one -> new ItemWarranty(

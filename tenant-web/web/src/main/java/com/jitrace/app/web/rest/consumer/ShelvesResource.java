@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.ownership.OwnerBackups;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.consumer.ownership.OwnerBackupService;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -35,7 +35,7 @@ public class ShelvesResource {
             String content) {}
 
     @Inject
-    private OwnerBackups backups;
+    private OwnerBackupService ownerBackupService;
 
     @Inject
     private AnonymousRateLimits visitors;
@@ -48,21 +48,21 @@ public class ShelvesResource {
     @Operation(operationId = "writeShelf", summary = "Store an owner's encrypted list of items")
     public void write(ShelfRequest request) {
         String name = request.name();
-        int stored = backups.read(name).map(String::length).orElse(0);
+        int stored = ownerBackupService.read(name).map(String::length).orElse(0);
         if (stored == 0) {
             OwnerCalls.unlessTooSoon(visitors.makeShelf(ClientAddress.of(http)));
         }
-        int growth = Math.min(request.content().length(), OwnerBackups.CONTENT_CHARACTERS_MAX) - stored;
+        int growth = Math.min(request.content().length(), OwnerBackupService.CONTENT_CHARACTERS_MAX) - stored;
         OwnerCalls.unlessTooSoon(visitors.writeShelf(ClientAddress.of(http), growth));
-        OwnerBackups.Outcome outcome = backups.write(name, request.content());
-        if (outcome == OwnerBackups.Outcome.FULL) {
-            throw Requests.refuse(
+        OwnerBackupService.Outcome outcome = ownerBackupService.write(name, request.content());
+        if (outcome == OwnerBackupService.Outcome.FULL) {
+            throw RequestValidation.refuse(
                     "SHELF",
                     "The space for owners' lists is used up. The stored list is unchanged; tell the operator.");
-        } else if (outcome == OwnerBackups.Outcome.MALFORMED) {
-            throw Requests.refuse(
+        } else if (outcome == OwnerBackupService.Outcome.MALFORMED) {
+            throw RequestValidation.refuse(
                     "SHELF",
-                    "A name has 64 hex digits, a content up to " + OwnerBackups.CONTENT_CHARACTERS_MAX
+                    "A name has 64 hex digits, a content up to " + OwnerBackupService.CONTENT_CHARACTERS_MAX
                             + " characters of base64.");
         }
     }
@@ -72,6 +72,6 @@ public class ShelvesResource {
     @Consumes("application/json")
     @Operation(operationId = "readShelf", summary = "Fetch an owner's encrypted list of items")
     public ShelfContent read(ShelfName request) {
-        return new ShelfContent(backups.read(request.name()).orElse(""));
+        return new ShelfContent(ownerBackupService.read(request.name()).orElse(""));
     }
 }

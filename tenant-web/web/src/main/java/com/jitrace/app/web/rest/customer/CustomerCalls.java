@@ -2,8 +2,8 @@ package com.jitrace.app.web.rest.customer;
 
 import com.jitrace.app.governance.customer.MonthlyUsage;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.ws.rs.WebApplicationException;
 import java.time.YearMonth;
 import java.util.List;
@@ -15,11 +15,12 @@ final class CustomerCalls {
     /** Ends the request with 422 if there are faults. */
     static void require(List<FieldFault> faults) {
         if (!faults.isEmpty()) {
-            throw new WebApplicationException(ListAnswer.refused(faults));
+            throw new WebApplicationException(ListResponse.refused(faults));
         }
     }
 
     static YearMonth month(String typed) {
-        return MonthlyUsage.readMonth(typed).orElseThrow(() -> Requests.wrongForm("month", "a month like 2026-12"));
+        return MonthlyUsage.readMonth(typed)
+                .orElseThrow(() -> RequestValidation.wrongForm("month", "a month like 2026-12"));
     }
 }

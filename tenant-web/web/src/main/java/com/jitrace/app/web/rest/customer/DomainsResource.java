@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.customer;
 
-import com.jitrace.app.governance.branddomain.ManagingBrandDomains;
+import com.jitrace.app.governance.branddomain.BrandDomainService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
@@ -31,27 +31,27 @@ public class DomainsResource {
             Optional<String> name) {}
 
     @Inject
-    private ManagingBrandDomains domains;
+    private BrandDomainService brandDomainService;
 
     @GET
     @Operation(operationId = "listDomains", summary = "List the brand's domains")
-    public List<DomainAnswer> all() {
-        return domains.all().stream().map(DomainAnswer::of).toList();
+    public List<DomainResponse> all() {
+        return brandDomainService.all().stream().map(DomainResponse::of).toList();
     }
 
     @POST
     @Consumes("application/json")
     @Operation(operationId = "addDomain", summary = "Add a domain")
-    public List<DomainAnswer> add(DomainRequest request) {
-        CustomerCalls.require(domains.add(request.name()));
+    public List<DomainResponse> add(DomainRequest request) {
+        CustomerCalls.require(brandDomainService.add(request.name()));
         return all();
     }
 
     @POST
     @Path("{name}/validations")
     @Operation(operationId = "validateBrandDomain", summary = "Look for a domain's token")
-    public List<DomainAnswer> validate(@PathParam("name") String name) {
-        CustomerCalls.require(domains.validate(name));
+    public List<DomainResponse> validate(@PathParam("name") String name) {
+        CustomerCalls.require(brandDomainService.validate(name));
         return all();
     }
 
@@ -59,8 +59,8 @@ public class DomainsResource {
     @Consumes("application/json")
     @Path("choice")
     @Operation(operationId = "chooseDomain", summary = "Choose the domain on new labels")
-    public List<DomainAnswer> choose(DomainChoice choice) {
-        CustomerCalls.require(domains.choose(choice.name().orElse("")));
+    public List<DomainResponse> choose(DomainChoice choice) {
+        CustomerCalls.require(brandDomainService.choose(choice.name().orElse("")));
         return all();
     }
 
@@ -68,6 +68,6 @@ public class DomainsResource {
     @Path("{name}")
     @Operation(operationId = "removeDomain", summary = "Remove a domain that no label carries")
     public void remove(@PathParam("name") String name) {
-        CustomerCalls.require(domains.remove(name));
+        CustomerCalls.require(brandDomainService.remove(name));
     }
 }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.customer;
 
 import com.jitrace.app.governance.legal.LegalKind;
-import com.jitrace.app.governance.legal.PublishingLegalPages;
+import com.jitrace.app.governance.legal.LegalPageService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -33,12 +33,12 @@ public class LegalPagesResource {
             String content) {}
 
     @Inject
-    private PublishingLegalPages pages;
+    private LegalPageService legalPageService;
 
     @GET
     @Operation(operationId = "listLegalPages", summary = "List the legal pages")
     public List<LegalPageFields> all() {
-        return pages.all().stream()
+        return legalPageService.all().stream()
                 .map(one -> new LegalPageFields(one.kind().id(), one.language().tag(), one.content()))
                 .toList();
     }
@@ -47,10 +47,11 @@ public class LegalPagesResource {
     @Consumes("application/json")
     @Operation(operationId = "publishLegalPage", summary = "Publish or remove a legal page")
     public List<LegalPageFields> publish(LegalPageFields page) {
-        CustomerCalls.require(pages.publish(
+        CustomerCalls.require(legalPageService.publish(
                 LegalKind.withId(page.kind())
-                        .orElseThrow(() -> Requests.wrongForm("kind", "terms, privacy, imprint or contact")),
-                Language.named(page.language()).orElseThrow(() -> Requests.wrongForm("language", "en or zh-CN")),
+                        .orElseThrow(() -> RequestValidation.wrongForm("kind", "terms, privacy, imprint or contact")),
+                Language.named(page.language())
+                        .orElseThrow(() -> RequestValidation.wrongForm("language", "en or zh-CN")),
                 page.content()));
         return all();
     }

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.customer;
 
+import com.jitrace.app.governance.customer.CustomerAccountService;
+import com.jitrace.app.governance.customer.LicenceRequestService;
 import com.jitrace.app.governance.customer.MonthlyUsage;
-import com.jitrace.app.governance.customer.ReadingCustomers;
-import com.jitrace.app.governance.customer.RequestingLicences;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
@@ -31,15 +31,15 @@ public class LicenceResource {
             @Schema(description = "At the time of asking") long storedBytes) {}
 
     @Inject
-    private ReadingCustomers customers;
+    private CustomerAccountService customerAccountService;
 
     @Inject
-    private RequestingLicences requesting;
+    private LicenceRequestService licenceRequestService;
 
     @GET
     @Operation(operationId = "readLicence", summary = "Read the licences' remaining codes and expiry")
-    public CustomerAnswer read() {
-        return CustomerAnswer.of(customers.own());
+    public CustomerResponse read() {
+        return CustomerResponse.of(customerAccountService.own());
     }
 
     @POST
@@ -47,8 +47,8 @@ public class LicenceResource {
     @Path("requests")
     @Operation(operationId = "requestLicence", summary = "Ask for a further licence")
     @Allowed(Role.BRAND_ADMIN)
-    public CustomerAnswer request(PlanChoice choice) {
-        CustomerCalls.require(requesting.request(choice.plan().orElse("")));
+    public CustomerResponse request(PlanChoice choice) {
+        CustomerCalls.require(licenceRequestService.request(choice.plan().orElse("")));
         return read();
     }
 
@@ -56,7 +56,7 @@ public class LicenceResource {
     @Path("usage/{month}")
     @Operation(operationId = "readUsage", summary = "Read the usage of a month")
     public UsageAnswer usage(@PathParam("month") String month) {
-        MonthlyUsage usage = customers.ownUsage(CustomerCalls.month(month));
+        MonthlyUsage usage = customerAccountService.ownUsage(CustomerCalls.month(month));
         return new UsageAnswer(
                 usage.month(),
                 usage.codesGranted(),

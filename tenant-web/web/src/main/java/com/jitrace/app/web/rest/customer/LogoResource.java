@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.customer;
 
-import com.jitrace.app.goods.catalogue.PresentingBrand;
+import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.table.FieldFault;
@@ -27,19 +27,20 @@ public class LogoResource {
             Optional<String> picture) {}
 
     @Inject
-    private PresentingBrand presenting;
+    private BrandPresentationService brandPresentationService;
 
     @GET
     @Operation(operationId = "readLogo", summary = "Read which picture is the logo")
     public LogoFields read() {
-        return new LogoFields(Optional.of(presenting.look().logo()).filter(hash -> !hash.isEmpty()));
+        return new LogoFields(
+                Optional.of(brandPresentationService.look().logo()).filter(hash -> !hash.isEmpty()));
     }
 
     @POST
     @Consumes("application/json")
     @Operation(operationId = "chooseLogo", summary = "Choose or remove the logo")
     public LogoFields choose(LogoFields logo) {
-        if (!presenting.keepLogo(logo.picture().orElse(""))) {
+        if (!brandPresentationService.keepLogo(logo.picture().orElse(""))) {
             CustomerCalls.require(List.of(FieldFault.of("picture", "product.unknown-picture")));
         }
         return read();

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.customer;
 
-import com.jitrace.app.governance.customer.OfferingPlans;
+import com.jitrace.app.governance.customer.LicencePlanService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
@@ -30,20 +30,20 @@ public class PlansResource {
             @Schema(description = "Text for people") Optional<String> price) {}
 
     @Inject
-    private OfferingPlans plans;
+    private LicencePlanService licencePlanService;
 
     @GET
     @Operation(operationId = "listPlans", summary = "List the plans")
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER})
-    public List<PlanAnswer> all() {
-        return plans.all().stream().map(PlanAnswer::of).toList();
+    public List<PlanResponse> all() {
+        return licencePlanService.all().stream().map(PlanResponse::of).toList();
     }
 
     @POST
     @Consumes("application/json")
     @Operation(operationId = "savePlan", summary = "Add a plan, or change the one with this name")
-    public List<PlanAnswer> save(PlanRequest request) {
-        CustomerCalls.require(plans.save(
+    public List<PlanResponse> save(PlanRequest request) {
+        CustomerCalls.require(licencePlanService.save(
                 request.name(), request.codes(), request.days(), request.price().orElse("")));
         return all();
     }
@@ -52,6 +52,6 @@ public class PlansResource {
     @Path("{id}")
     @Operation(operationId = "deletePlan", summary = "Delete a plan that no brand has")
     public void delete(@PathParam("id") String id) {
-        CustomerCalls.require(plans.delete(id));
+        CustomerCalls.require(licencePlanService.delete(id));
     }
 }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.customer;
 
-import com.jitrace.app.governance.branddomain.ServedDomains;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.governance.branddomain.ServedDomainCache;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
@@ -19,12 +19,14 @@ public class ServedDomainsResource {
     public record ServedName(String name) {}
 
     @Inject
-    private ServedDomains domains;
+    private ServedDomainCache servedDomainCache;
 
     @GET
     @Operation(operationId = "findServedDomain", summary = "Ask whether a domain is validated")
     public ServedName find(@QueryParam("domain") @DefaultValue("") String domain) {
-        return new ServedName(
-                domains.find(domain).orElseThrow(Requests::notFound).name());
+        return new ServedName(servedDomainCache
+                .find(domain)
+                .orElseThrow(RequestValidation::notFound)
+                .name());
     }
 }

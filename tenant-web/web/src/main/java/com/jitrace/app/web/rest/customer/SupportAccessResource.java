@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.customer;
 
-import com.jitrace.app.governance.support.GrantingSupportAccess;
+import com.jitrace.app.governance.support.SupportGrantService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SupportGrant;
@@ -28,12 +28,12 @@ public class SupportAccessResource {
     public record SupportAnswer(Optional<Long> until, Optional<String> grantedBy) {}
 
     @Inject
-    private GrantingSupportAccess granting;
+    private SupportGrantService supportGrantService;
 
     @GET
     @Operation(operationId = "readSupportAccess", summary = "Read whether operators have access")
     public SupportAnswer read() {
-        Optional<SupportGrant> grant = granting.inForce();
+        Optional<SupportGrant> grant = supportGrantService.inForce();
         return new SupportAnswer(grant.map(SupportGrant::until), grant.map(SupportGrant::grantedBy));
     }
 
@@ -44,13 +44,13 @@ public class SupportAccessResource {
             `NO_SUPPORT_ACCESS`, and for a change 403 `SUPPORT_READS_ONLY`.\
             """)
     public SupportAnswer grant(SupportRequest request) {
-        CustomerCalls.require(granting.grant(request.hours()));
+        CustomerCalls.require(supportGrantService.grant(request.hours()));
         return read();
     }
 
     @DELETE
     @Operation(operationId = "endSupportAccess", summary = "End support access")
     public void end() {
-        granting.end();
+        supportGrantService.end();
     }
 }

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.customer;
 
-import com.jitrace.app.governance.customer.OrderingUsageFiles;
+import com.jitrace.app.governance.customer.UsageFileService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.Job;
-import com.jitrace.app.web.rest.work.JobAnswer;
+import com.jitrace.app.web.rest.work.JobResponse;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -27,7 +27,7 @@ public class UsageFilesResource {
             @Schema(description = "Like 2026-12, in UTC") String month) {}
 
     @Inject
-    private OrderingUsageFiles ordering;
+    private UsageFileService usageFileService;
 
     @POST
     @Consumes("application/json")
@@ -46,10 +46,10 @@ public class UsageFilesResource {
             | `stored_bytes` | size of pictures, documents and videos at the time of export |
             | `status` | `active`, `suspended` or `left` at the time of export, or `incomplete` |\
             """)
-    @APIResponseSchema(value = JobAnswer.class, responseCode = "202")
+    @APIResponseSchema(value = JobResponse.class, responseCode = "202")
     public Response order(UsageFileRequest request) {
-        Job job = ordering.order(CustomerCalls.month(request.month()));
-        return Response.accepted(JobAnswer.of(job))
+        Job job = usageFileService.order(CustomerCalls.month(request.month()));
+        return Response.accepted(JobResponse.of(job))
                 .location(URI.create("/api/v1/jobs/" + job.id()))
                 .build();
     }

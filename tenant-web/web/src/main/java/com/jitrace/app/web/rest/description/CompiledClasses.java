@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.description;
 
-import com.jitrace.app.web.rest.Api;
+import com.jitrace.app.web.rest.RestApplication;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
@@ -16,7 +16,7 @@ final class CompiledClasses {
     static List<Class<?>> all() {
         Path root = outputFolder();
         try (Stream<Path> files =
-                Files.walk(root.resolve(Api.class.getPackageName().replace('.', '/')))) {
+                Files.walk(root.resolve(RestApplication.class.getPackageName().replace('.', '/')))) {
             return files.map(file -> root.relativize(file).toString())
                     .filter(name -> name.endsWith(".class"))
                     .sorted()
@@ -29,7 +29,7 @@ final class CompiledClasses {
 
     private static Path outputFolder() {
         try {
-            return Path.of(Api.class
+            return Path.of(RestApplication.class
                     .getProtectionDomain()
                     .getCodeSource()
                     .getLocation()
@@ -41,7 +41,7 @@ final class CompiledClasses {
 
     private static Class<?> load(String name) {
         try {
-            return Class.forName(name, false, Api.class.getClassLoader());
+            return Class.forName(name, false, RestApplication.class.getClassLoader());
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(name, e);
         }

@@ -65,7 +65,7 @@ public final class DescriptionFilter implements OASFilter {
 
     /** The resources of one package, with the page of the manual that explains them. */
     private record Area(String packageName, String title, String page) {
-        /** Begins with the words that {@code Api} declares for this title, if there are any. */
+        /** Begins with the words that {@code RestApplication} declares for this title, if there are any. */
         Tag describe(List<Tag> declared) {
             String words = declared.stream()
                     .filter(tag -> tag.getName().equals(title))

@@ -7,14 +7,14 @@ import com.jitrace.app.goods.lot.LotImporter;
 import com.jitrace.app.goods.packing.LineImporter;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.goods.printing.WasteImporter;
-import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.governance.tier.PartnerImporter;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.organisation.site.SiteImporter;
 import com.jitrace.app.passport.writing.PassportImporter;
 import com.jitrace.app.supply.attachment.AttachmentImporter;
@@ -22,7 +22,7 @@ import com.jitrace.app.supply.registration.SupplierSheetImporter;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.attachment.AttachmentParameters;
 import com.jitrace.app.web.rest.catalogue.ProductsResource;
 import com.jitrace.app.web.rest.code.SerialParameters;
@@ -51,96 +51,102 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class DryRunsResource {
     @Inject
-    private ImportingAtOnce importing;
+    private DirectImportService directImportService;
 
     @Inject
-    private LastPlaces places;
+    private LastPlaceService lastPlaceService;
 
     @POST
     @Path("products")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(Scope.CATALOGUE)
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryCatalogueFile", summary = "Try a catalogue")
-    public DryRunAnswer products(@Context HttpHeaders headers, @BeanParam ColumnParameters columns, byte[] file) {
+    public DryRunResponse products(@Context HttpHeaders headers, @BeanParam ColumnParameters columns, byte[] file) {
         return answer(columns.in(CatalogueImporter.KIND, ImportOptions.NONE), ProductsResource.inUtf8(headers, file));
     }
 
     @POST
     @Path("code-orders")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "tryCodeOrder", summary = "Try an order for several products")
-    public DryRunAnswer codes(@BeanParam LabelOptions labels, @BeanParam ColumnParameters columns, byte[] file) {
+    public DryRunResponse codes(@BeanParam LabelOptions labels, @BeanParam ColumnParameters columns, byte[] file) {
         return answer(columns.in(CodeOrderImporter.KIND, labels.options()), file);
     }
 
     @POST
     @Path("lots")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryLotFile", summary = "Try a file of lots")
-    public DryRunAnswer lots(@BeanParam ColumnParameters columns, byte[] file) {
+    public DryRunResponse lots(@BeanParam ColumnParameters columns, byte[] file) {
         return answer(columns.in(LotImporter.KIND, ImportOptions.NONE), file);
     }
 
     @POST
     @Path("translations")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.CATALOGUE)
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryTranslationFile", summary = "Try a file of translations")
-    public DryRunAnswer translations(@BeanParam ColumnParameters columns, byte[] file) {
+    public DryRunResponse translations(@BeanParam ColumnParameters columns, byte[] file) {
         return answer(columns.in(TranslationImporter.KIND, ImportOptions.NONE), file);
     }
 
     @POST
     @Path("sites")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "trySiteFile", summary = "Try a file of sites")
-    public DryRunAnswer sites(@BeanParam ColumnParameters columns, byte[] file) {
+    public DryRunResponse sites(@BeanParam ColumnParameters columns, byte[] file) {
         return answer(columns.in(SiteImporter.KIND, ImportOptions.NONE), file);
     }
 
     @POST
     @Path("tiers")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR})
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryPartnerFile", summary = "Try a file of partners")
-    public DryRunAnswer tiers(
+    public DryRunResponse tiers(
             @QueryParam("under") @DefaultValue("") String under, @BeanParam ColumnParameters columns, byte[] file) {
         return answer(columns.in(PartnerImporter.KIND, ImportOptions.of(PartnerImporter.UNDER, under)), file);
     }
 
     @POST
     @Path("packing-files")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryLineFile", summary = "Try a line's file")
-    public DryRunAnswer packing(@BeanParam LinePlace place, @BeanParam ColumnParameters columns, byte[] file) {
-        return answer(columns.in(LineImporter.KIND, place.options(places)), file);
+    public DryRunResponse packing(@BeanParam LinePlace place, @BeanParam ColumnParameters columns, byte[] file) {
+        return answer(columns.in(LineImporter.KIND, place.options(lastPlaceService)), file);
     }
 
     @POST
     @Path("passports")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK, "application/ld+json", "application/json"})
-    @NeedsScope(Scope.CATALOGUE)
+    @Consumes({
+        "text/csv",
+        RequestValidation.WORKBOOK,
+        RequestValidation.BINARY_WORKBOOK,
+        "application/ld+json",
+        "application/json"
+    })
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryPassportFile", summary = "Try a file of passports")
-    public DryRunAnswer passports(
+    public DryRunResponse passports(
             @QueryParam("subject") @DefaultValue("") String subject,
             @QueryParam("pack") @DefaultValue("") String pack,
             @BeanParam ColumnParameters columns,
@@ -151,12 +157,12 @@ public class DryRunsResource {
 
     @POST
     @Path("waste-files")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryWasteFile", summary = "Try a file of wasted labels")
-    public DryRunAnswer waste(
+    public DryRunResponse waste(
             @QueryParam("order") @DefaultValue("") String order,
             @QueryParam("printed") @DefaultValue("") String printed,
             @BeanParam ColumnParameters columns,
@@ -166,22 +172,22 @@ public class DryRunsResource {
 
     @POST
     @Path("adoptions")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.CODES)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "trySerialFile", summary = "Try a file of serials")
-    public DryRunAnswer serials(@BeanParam SerialParameters said, @BeanParam ColumnParameters columns, byte[] file) {
+    public DryRunResponse serials(@BeanParam SerialParameters said, @BeanParam ColumnParameters columns, byte[] file) {
         return answer(columns.in(SerialImporter.KIND, said.options()), file);
     }
 
     @POST
     @Path("attachments")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "tryAttachmentFile", summary = "Try a sheet of files")
-    public DryRunAnswer attachments(
+    public DryRunResponse attachments(
             @BeanParam AttachmentParameters said,
             @BeanParam ArchiveParameter archive,
             @BeanParam ColumnParameters columns,
@@ -191,12 +197,12 @@ public class DryRunsResource {
 
     @POST
     @Path("supplier-sheets")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "trySupplierSheet", summary = "Try a supplier's sheet")
-    public DryRunAnswer supplierSheet(
+    public DryRunResponse supplierSheet(
             @BeanParam SheetParameters said,
             @BeanParam ArchiveParameter archive,
             @BeanParam ColumnParameters columns,
@@ -204,7 +210,8 @@ public class DryRunsResource {
         return answer(columns.in(SupplierSheetImporter.KIND, archive.in(said.options())), file);
     }
 
-    private DryRunAnswer answer(ImportingAtOnce.FileRequest request, byte[] file) {
-        return DryRunAnswer.of(importing.dryRun(request, file, new FileCheck.Window(0, DryRunAnswer.ROWS_MAX)));
+    private DryRunResponse answer(DirectImportService.FileRequest request, byte[] file) {
+        return DryRunResponse.of(
+                directImportService.dryRun(request, file, new FileCheck.Window(0, DryRunResponse.ROWS_MAX)));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.gate;
 
-import com.jitrace.app.supply.decision.Finding;
+import com.jitrace.app.supply.decision.SpecificationDeviation;
 import com.jitrace.app.supply.specification.SpecificationComparison;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -18,7 +18,7 @@ public record GateDeviation(
                 enumeration = {"maker", "gate"},
                 description = "Who measured it")
         String by) {
-    static List<GateDeviation> of(List<Finding> findings) {
+    static List<GateDeviation> of(List<SpecificationDeviation> findings) {
         return findings.stream()
                 .map(one -> new GateDeviation(
                         one.deviation().name(),

@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.gate;
 
 import com.jitrace.app.supply.gate.GateRequest;
-import com.jitrace.app.supply.gate.Sampling;
+import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.web.rest.HasAlternatives;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -42,15 +42,17 @@ public record GateOpeningRequest(
         return !sampling.orElse("NONE").equals("NONE");
     }
 
-    private Sampling plan() {
+    private SamplingPlan plan() {
         try {
             return samples()
-                    ? new Sampling(Sampling.Plan.valueOf(sampling.orElseThrow()), Requests.whole(n, "n"))
-                    : Sampling.NOTHING;
+                    ? new SamplingPlan(
+                            SamplingPlan.Plan.valueOf(sampling.orElseThrow()), RequestValidation.whole(n, "n"))
+                    : SamplingPlan.NOTHING;
         } catch (IllegalArgumentException e) {
-            throw Requests.refuse(
+            throw RequestValidation.refuse(
                     "SAMPLING",
-                    "\"sampling\" is NONE, EVERY or FIRST, and \"n\" a whole number from 1 to " + Sampling.N_MAX + ".");
+                    "\"sampling\" is NONE, EVERY or FIRST, and \"n\" a whole number from 1 to " + SamplingPlan.N_MAX
+                            + ".");
         }
     }
 }

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.gate;
 
-import com.jitrace.app.supply.decision.Reason;
+import com.jitrace.app.supply.decision.GateRefusalReason;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(description = "Why a part is not accepted")
-public record GateReason(Reason code, String detail) {
-    static List<GateReason> of(List<Reason> reasons) {
+public record GateReason(GateRefusalReason code, String detail) {
+    static List<GateReason> of(List<GateRefusalReason> reasons) {
         Texts texts = Texts.in(Language.ENGLISH);
         return reasons.stream()
                 .map(reason -> new GateReason(reason, texts.say("receiving.reason." + reason.name())))

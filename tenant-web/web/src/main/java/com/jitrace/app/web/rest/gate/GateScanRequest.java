@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.gate;
 
 import com.jitrace.app.supply.decision.ScanRequest;
-import com.jitrace.app.supply.specification.Measured;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.supply.specification.MeasuredValues;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.part.MeasurementRequest;
 import jakarta.ws.rs.WebApplicationException;
 import java.util.LinkedHashMap;
@@ -37,13 +37,14 @@ public record GateScanRequest(
 
     ScanRequest scan() {
         if (code.length() > SEEN_CHARACTERS_MAX) {
-            throw Requests.refuse("CODE", "What was scanned has up to " + SEEN_CHARACTERS_MAX + " characters.");
+            throw RequestValidation.refuse(
+                    "CODE", "What was scanned has up to " + SEEN_CHARACTERS_MAX + " characters.");
         }
         if (id.isPresent() && !CLIENT_ID.matcher(id.get()).matches()) {
-            throw Requests.refuse("ID", "\"id\" has 1 to 36 visible ASCII characters; a UUID is best.");
+            throw RequestValidation.refuse("ID", "\"id\" has 1 to 36 visible ASCII characters; a UUID is best.");
         }
         if (at.isPresent() && at.get() > MILLIS_MAX) {
-            throw Requests.wrongForm("at", "a whole number from 0 to " + MILLIS_MAX);
+            throw RequestValidation.wrongForm("at", "a whole number from 0 to " + MILLIS_MAX);
         }
         return new ScanRequest(id, code, at, measured.map(GateScanRequest::values), offline());
     }
@@ -55,18 +56,18 @@ public record GateScanRequest(
         return asideOffline.orElse(false) ? ScanRequest.Offline.PUT_ASIDE : ScanRequest.Offline.NOTHING;
     }
 
-    private static Measured values(List<MeasurementRequest> measurements) {
+    private static MeasuredValues values(List<MeasurementRequest> measurements) {
         try {
-            Map<String, Measured.Value> byName = new LinkedHashMap<>();
+            Map<String, MeasuredValues.Value> byName = new LinkedHashMap<>();
             measurements.forEach(one -> byName.put(one.name(), one.measured()));
-            return new Measured(byName);
+            return new MeasuredValues(byName);
         } catch (IllegalArgumentException misformed) {
             throw wrongMeasurements();
         }
     }
 
     static WebApplicationException wrongMeasurements() {
-        return Requests.refuse(
+        return RequestValidation.refuse(
                 "MEASURED", "\"measured\" is a list of {\"name\",\"value\",\"unit\"}: decimals as texts, UCUM units.");
     }
 }

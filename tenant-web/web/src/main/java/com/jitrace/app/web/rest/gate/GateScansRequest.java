@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.gate;
 
 import com.jitrace.app.supply.decision.ScanRequest;
 import com.jitrace.app.web.rest.HasAlternatives;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.part.MeasurementRequest;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +45,7 @@ public record GateScansRequest(
     List<ScanRequest> all() {
         return scans
                 .orElseGet(() -> List.of(new GateScanRequest(
-                        Requests.text(code, "code"), id, at, measured, acceptedOffline, asideOffline)))
+                        RequestValidation.text(code, "code"), id, at, measured, acceptedOffline, asideOffline)))
                 .stream()
                 .map(GateScanRequest::scan)
                 .toList();

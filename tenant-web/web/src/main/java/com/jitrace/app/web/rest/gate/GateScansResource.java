@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.gate;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
-import com.jitrace.app.supply.receiving.ScanningParts;
-import com.jitrace.app.supply.source.ComparingParts;
+import com.jitrace.app.supply.receiving.GateScanService;
+import com.jitrace.app.supply.source.PartComparisonService;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -35,19 +35,19 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 public class GateScansResource {
     public record GateScansAnswer(
             @Schema(description = "In the order of the request")
-            List<GateScanAnswer> scans) {}
+            List<GateScanResponse> scans) {}
 
     @Inject
-    private ScanningParts scanning;
+    private GateScanService gateScanService;
 
     @Inject
     private DecidedScanQueries decidedScanQueries;
 
     @Inject
-    private ComparingParts comparing;
+    private PartComparisonService partComparisonService;
 
     @POST
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @ScanLists.Checked
     @Operation(operationId = "scanAtGate", summary = "Judge scanned parts", description = """
             Takes one scan, or up to 100 in scans. If one of them has the wrong form, none is judged.
@@ -58,16 +58,17 @@ public class GateScansResource {
             """)
     public GateScansAnswer scan(
             @PathParam("gate") String gate, GateScansRequest request, @BeanParam AnswerLanguage language) {
-        return new GateScansAnswer(scanning.scan(gate, request.all()).stream()
+        return new GateScansAnswer(gateScanService.scan(gate, request.all()).stream()
                 .map(answer -> answer(answer, language.chosen()))
                 .toList());
     }
 
-    private GateScanAnswer answer(ScanningParts.Answer answer, Language language) {
+    private GateScanResponse answer(GateScanService.Answer answer, Language language) {
         return switch (answer) {
-            case ScanningParts.Decided decided -> GateScanAnswer.of(decided, comparing.of(decided.scan()), language);
-            case ScanningParts.MeasurementsAsked asked -> GateScanAnswer.of(asked);
-            case ScanningParts.NoGate none -> throw Requests.notFound();
+            case GateScanService.Decided decided ->
+                GateScanResponse.of(decided, partComparisonService.of(decided.scan()), language);
+            case GateScanService.MeasurementsAsked asked -> GateScanResponse.of(asked);
+            case GateScanService.NoGate none -> throw RequestValidation.notFound();
         };
     }
 
@@ -81,7 +82,10 @@ public class GateScansResource {
                     @Parameter(description = "Only decisions with a smaller place")
                     long before,
             @QueryParam("rows") @DefaultValue("50") @Parameter(description = "How many, at most 200") int rows) {
-        return decidedScanQueries.newest(gate, before, Math.max(1, rows)).orElseThrow(Requests::notFound).stream()
+        return decidedScanQueries
+                .newest(gate, before, Math.max(1, rows))
+                .orElseThrow(RequestValidation::notFound)
+                .stream()
                 .map(StoredGateDecision::of)
                 .toList();
     }

@@ -1,16 +1,16 @@
 package com.jitrace.app.web.rest.gate;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.gate.GateRequest;
 import com.jitrace.app.supply.gate.ReceivingGate;
-import com.jitrace.app.supply.gate.Sampling;
-import com.jitrace.app.supply.receiving.OpeningGates;
-import com.jitrace.app.supply.receiving.TakingSnapshots;
+import com.jitrace.app.supply.gate.SamplingPlan;
+import com.jitrace.app.supply.receiving.GateSnapshotService;
+import com.jitrace.app.supply.receiving.ReceivingGateService;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -43,7 +43,7 @@ public class GatesResource {
             String name,
             String region,
             String site,
-            Sampling.Plan sampling,
+            SamplingPlan.Plan sampling,
 
             @Schema(description = "Every n-th part is measured, or the first n of each lot")
             int n,
@@ -52,7 +52,7 @@ public class GatesResource {
 
             @Schema(description = "The ids of its part numbers")
             List<String> products) {
-        static GateAnswer of(OpeningGates.View view) {
+        static GateAnswer of(ReceivingGateService.View view) {
             ReceivingGate gate = view.gate();
             return new GateAnswer(
                     gate.id(),
@@ -88,10 +88,10 @@ public class GatesResource {
             String errand) {}
 
     @Inject
-    private OpeningGates gates;
+    private ReceivingGateService receivingGateService;
 
     @Inject
-    private TakingSnapshots snapshots;
+    private GateSnapshotService gateSnapshotService;
 
     @Inject
     private WaitingPartQueries waitingPartQueries;
@@ -100,35 +100,36 @@ public class GatesResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listGates", summary = "List receiving gates")
     public List<GateAnswer> all() {
-        return gates.all().stream().map(GateAnswer::of).toList();
+        return receivingGateService.all().stream().map(GateAnswer::of).toList();
     }
 
     @POST
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "openGate", summary = "Open a receiving gate")
     @APIResponseSchema(value = OpenedGate.class, responseCode = "201")
     public Response open(GateOpeningRequest request) {
         GateRequest gate = request.gate();
-        return switch (gates.open(gate)) {
-            case OpeningGates.Opened opened ->
+        return switch (receivingGateService.open(gate)) {
+            case ReceivingGateService.Opened opened ->
                 Response.created(URI.create("/api/v1/gates/" + opened.gate()))
                         .entity(new OpenedGate(opened.gate()))
                         .build();
-            case OpeningGates.NotOpened not ->
-                Answers.refused("GATE", "The gate was not opened", List.of(Answers.Fault.of(gate.name(), not.code())));
+            case ReceivingGateService.NotOpened not ->
+                RestResponses.refused(
+                        "GATE", "The gate was not opened", List.of(RestResponses.Fault.of(gate.name(), not.code())));
         };
     }
 
     @POST
     @Path("{gate}/closings")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "closeGate", summary = "Close a receiving gate")
     @APIResponse(responseCode = "204", description = "Closed")
     public void close(@PathParam("gate") String gate) {
-        if (!gates.close(gate)) {
-            throw Requests.notFound();
+        if (!receivingGateService.close(gate)) {
+            throw RequestValidation.notFound();
         }
     }
 
@@ -139,9 +140,9 @@ public class GatesResource {
             @PathParam("gate") String gate,
             @QueryParam("v") @DefaultValue("1") @Parameter(description = "2 for the compact form of the content")
                     String version) {
-        TakingSnapshots.Snapshot taken = snapshots
-                .take(gate, version.equals("2") ? TakingSnapshots.Form.COMPACT : TakingSnapshots.Form.LISTED)
-                .orElseThrow(Requests::notFound);
+        GateSnapshotService.Snapshot taken = gateSnapshotService
+                .take(gate, version.equals("2") ? GateSnapshotService.Form.COMPACT : GateSnapshotService.Form.LISTED)
+                .orElseThrow(RequestValidation::notFound);
         return new GateSnapshot(taken.content(), taken.key(), taken.signature());
     }
 
@@ -149,7 +150,7 @@ public class GatesResource {
     @Path("{gate}/errands")
     @Operation(operationId = "listGateErrands", summary = "List what to fetch, measure or take out")
     public List<GateErrand> errands(@PathParam("gate") String gate) {
-        return waitingPartQueries.errands(gate).orElseThrow(Requests::notFound).stream()
+        return waitingPartQueries.errands(gate).orElseThrow(RequestValidation::notFound).stream()
                 .map(one -> new GateErrand(one.label(), one.origin().part(), one.parts(), one.errand()))
                 .toList();
     }

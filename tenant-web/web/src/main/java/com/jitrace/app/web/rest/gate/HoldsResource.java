@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.gate;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.hold.PartHold;
-import com.jitrace.app.supply.receiving.HoldingParts;
+import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.web.rest.HasAlternatives;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -53,9 +53,9 @@ public class HoldsResource {
         PartHold.Target target() {
             return lot.map(PartHold.Target::ofLot)
                     .orElseGet(() -> PartHold.Target.ofItems(
-                            Requests.text(batch, "batch"),
-                            Requests.whole(first, "first"),
-                            Requests.whole(last, "last")));
+                            RequestValidation.text(batch, "batch"),
+                            RequestValidation.whole(first, "first"),
+                            RequestValidation.whole(last, "last")));
         }
     }
 
@@ -93,40 +93,41 @@ public class HoldsResource {
     }
 
     @Inject
-    private HoldingParts holding;
+    private PartHoldService partHoldService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listHolds", summary = "List held parts")
     @APIResponseSchema(value = HoldAnswer[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
-        return slice.list(HoldingParts.ROWS_MAX, holding::inForce, HoldAnswer::of);
+    public Response all(@BeanParam PageParameters slice) {
+        return slice.list(PartHoldService.ROWS_MAX, partHoldService::inForce, HoldAnswer::of);
     }
 
     @POST
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "placeHold", summary = "Hold a lot or items")
     public PlacedHold hold(HoldRequest request) {
-        return holding.hold(request.target(), request.reason())
+        return partHoldService
+                .hold(request.target(), request.reason())
                 .map(PlacedHold::new)
-                .orElseThrow(() -> Requests.refuse(
+                .orElseThrow(() -> RequestValidation.refuse(
                         "HOLD",
                         "A hold names a lot, or items of a batch, and has a reason of 1 to "
-                                + HoldingParts.REASON_CHARACTERS_MAX + " characters."));
+                                + PartHoldService.REASON_CHARACTERS_MAX + " characters."));
     }
 
     @POST
     @Path("{id}/lifts")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "liftHold",
             summary = "Lift a hold",
             description = "Only for an administrator who did not place it.")
     @APIResponse(responseCode = "204", description = "Lifted")
     public void lift(@PathParam("id") String id) {
-        if (!holding.lift(id)) {
-            throw Requests.notFound();
+        if (!partHoldService.lift(id)) {
+            throw RequestValidation.notFound();
         }
     }
 }

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.gate;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.supply.receiving.ClearingGates;
+import com.jitrace.app.supply.receiving.GateClearingService;
 import com.jitrace.app.supply.receiving.WaitingPartQueries;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -91,7 +91,7 @@ public class QuarantinedGoodsResource {
     private WaitingPartQueries waitingPartQueries;
 
     @Inject
-    private ClearingGates clearing;
+    private GateClearingService gateClearingService;
 
     @GET
     @Operation(
@@ -103,7 +103,8 @@ public class QuarantinedGoodsResource {
             @QueryParam("page") @DefaultValue("1") @Parameter(description = "The first is 1") String page,
             @Context UriInfo address) {
         if (!page.matches("[1-9][0-9]{0,5}")) {
-            throw Requests.refuse("FIELD_FORM", "The parameter \"page\" must be a whole number from 1 to 999999.");
+            throw RequestValidation.refuse(
+                    "FIELD_FORM", "The parameter \"page\" must be a whole number from 1 to 999999.");
         }
         int number = Integer.parseInt(page);
         List<QuarantinedGoods> rows = waitingPartQueries.page(number).stream()
@@ -112,27 +113,29 @@ public class QuarantinedGoodsResource {
         Response.ResponseBuilder answer = Response.ok(rows);
         return (rows.size() < WaitingPartQueries.ROWS_MAX
                         ? answer
-                        : answer.header("Link", Slice.linkToNext(address, "page", number + 1)))
+                        : answer.header("Link", PageParameters.linkToNext(address, "page", number + 1)))
                 .build();
     }
 
     @POST
     @Path("openings")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "openQuarantinedUnit",
             summary = "Open a unit that was put aside",
             description = "Its good parts come in if their sample is measured; all others stay at the gate.")
     @APIResponseSchema(value = OpenedUnit.class, responseCode = "200")
     public Response open(UnitOpeningRequest request) {
-        return switch (clearing.open(request.unit())) {
-            case ClearingGates.Cleared cleared ->
+        return switch (gateClearingService.open(request.unit())) {
+            case GateClearingService.Cleared cleared ->
                 Response.ok(new OpenedUnit(cleared.in(), cleared.out())).build();
-            case ClearingGates.NotCleared not
-            when not.code().equals("receiving.not-lying") -> throw Requests.notFound();
-            case ClearingGates.NotCleared not ->
-                Answers.refused(
-                        "NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(request.unit(), not.refusal())));
+            case GateClearingService.NotCleared not
+            when not.code().equals("receiving.not-lying") -> throw RequestValidation.notFound();
+            case GateClearingService.NotCleared not ->
+                RestResponses.refused(
+                        "NOT_DONE",
+                        "Nothing was changed",
+                        List.of(RestResponses.Fault.of(request.unit(), not.refusal())));
         };
     }
 }

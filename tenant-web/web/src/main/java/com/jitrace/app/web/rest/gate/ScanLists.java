@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.gate;
 
 import com.jitrace.app.supply.decision.ScanRequest;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.annotation.Priority;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
@@ -48,7 +48,7 @@ public class ScanLists implements ReaderInterceptor {
                 && scans.size() <= ScanRequest.SCANS_MAX) {
             return scans;
         }
-        throw Requests.refuse("SCANS", "\"scans\" is a list of 1 to " + ScanRequest.SCANS_MAX + " scans.");
+        throw RequestValidation.refuse("SCANS", "\"scans\" is a list of 1 to " + ScanRequest.SCANS_MAX + " scans.");
     }
 
     private static void checkMeasurements(JsonValue scan) {

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.gate;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
-import com.jitrace.app.supply.receiving.OverridingDecisions;
-import com.jitrace.app.supply.receiving.Quarantining;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.supply.receiving.GateOverrideService;
+import com.jitrace.app.supply.receiving.QuarantineService;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -44,52 +44,52 @@ public class ScansResource {
     private DecidedScanQueries decidedScanQueries;
 
     @Inject
-    private Quarantining aside;
+    private QuarantineService quarantineService;
 
     @Inject
-    private OverridingDecisions overriding;
+    private GateOverrideService gateOverrideService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "getGateDecision", summary = "Get one decision of a gate")
     public StoredGateDecision find(@PathParam("scan") String scan) {
-        return decidedScanQueries.find(scan).map(StoredGateDecision::of).orElseThrow(Requests::notFound);
+        return decidedScanQueries.find(scan).map(StoredGateDecision::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
     @Path("quarantines")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "quarantinePart", summary = "Put an accepted part aside")
     public StoredGateDecision putAside(@PathParam("scan") String scan, DecisionChangeRequest request) {
-        return switch (aside.putAside(scan, request.words())) {
-            case Quarantining.Done done -> StoredGateDecision.of(done.scan());
-            case Quarantining.NotDone not -> throw refused(scan, not.code());
+        return switch (quarantineService.putAside(scan, request.words())) {
+            case QuarantineService.Done done -> StoredGateDecision.of(done.scan());
+            case QuarantineService.NotDone not -> throw refused(scan, not.code());
         };
     }
 
     @POST
     @Path("overrides")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "requestOverride",
             summary = "Ask to let a refused part in",
             description = "An administrator who did not scan it decides.")
     @APIResponseSchema(value = OverrideAnswer.class, responseCode = "202")
     public Response override(@PathParam("scan") String scan, DecisionChangeRequest request) {
-        return switch (overriding.ask(scan, request.words())) {
-            case OverridingDecisions.Asked asked ->
+        return switch (gateOverrideService.ask(scan, request.words())) {
+            case GateOverrideService.Asked asked ->
                 Response.accepted(new OverrideAnswer(asked.approvalId()))
                         .location(URI.create("/api/v1/approvals/" + asked.approvalId()))
                         .build();
-            case OverridingDecisions.NotAsked not -> throw refused(scan, not.code());
+            case GateOverrideService.NotAsked not -> throw refused(scan, not.code());
         };
     }
 
     private static WebApplicationException refused(String scan, String code) {
         if (code.equals("receiving.no-scan")) {
-            return Requests.notFound();
+            return RequestValidation.notFound();
         }
         return new WebApplicationException(
-                Answers.refused("NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(scan, code))));
+                RestResponses.refused("NOT_DONE", "Nothing was changed", List.of(RestResponses.Fault.of(scan, code))));
     }
 }

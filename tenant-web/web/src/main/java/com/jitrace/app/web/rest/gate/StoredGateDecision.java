@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.gate;
 
-import com.jitrace.app.supply.decision.Decision;
+import com.jitrace.app.supply.decision.GateVerdictKind;
 import com.jitrace.app.supply.decision.PartItem;
 import com.jitrace.app.supply.decision.PartUnit;
 import com.jitrace.app.supply.receiving.DecidedScanQueries;
@@ -19,7 +19,7 @@ public record StoredGateDecision(
         @Schema(description = "Like 7F3KQ/12; empty if the scan names no part")
         String item,
 
-        Decision decision,
+        GateVerdictKind decision,
         String id,
         String gate,
 

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.industry;
 
-import com.jitrace.app.extension.ChoosingPacks;
 import com.jitrace.app.extension.FieldType;
+import com.jitrace.app.extension.PackSettingsService;
 import com.jitrace.app.extension.editing.FieldInput;
 import com.jitrace.app.extension.editing.RuleSetDraftService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Translated;
-import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.ListResponse;
 import com.jitrace.spi.Unit;
 import com.jitrace.spi.packfile.FactType;
 import com.jitrace.spi.packfile.FieldDefinition;
@@ -56,7 +56,7 @@ public class BrandFieldsResource {
             @Schema(description = "It takes no new values") Optional<Boolean> retired) {}
 
     @Inject
-    private ChoosingPacks choosing;
+    private PackSettingsService packSettingsService;
 
     @Inject
     private RuleSetDraftService drafts;
@@ -64,7 +64,7 @@ public class BrandFieldsResource {
     @GET
     @Operation(operationId = "listOwnFields", summary = "List the brand's own fields")
     public List<OwnField> all() {
-        PackFile file = choosing.own().own().file();
+        PackFile file = packSettingsService.own().own().file();
         return file.fields().stream()
                 .map(field -> new OwnField(
                         field.id(),
@@ -83,14 +83,14 @@ public class BrandFieldsResource {
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
     @Operation(operationId = "writeOwnField", summary = "Add or replace an own field")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response write(OwnField field) {
-        return ListAnswer.of(drafts.saveField(new FieldInput(
+        return ListResponse.of(drafts.saveField(new FieldInput(
                 field.id(),
                 FieldDefinition.Target.valueOf(field.target().name()),
                 "",
                 FactType.valueOf(field.type().name()),
-                new Translated(field.label(), field.chineseLabel().orElse("")),
+                new BilingualText(field.label(), field.chineseLabel().orElse("")),
                 field.unit().orElse(""),
                 field.choices().orElse(List.of()),
                 false,

@@ -1,22 +1,22 @@
 package com.jitrace.app.web.rest.industry;
 
 import com.jitrace.app.extension.BrandPacks;
-import com.jitrace.app.extension.ChoosingPacks;
 import com.jitrace.app.extension.PackChoice;
 import com.jitrace.app.extension.PackDescription;
-import com.jitrace.app.insight.industry.OrderingPackReports;
+import com.jitrace.app.extension.PackSettingsService;
 import com.jitrace.app.insight.industry.PackFindingQueries;
+import com.jitrace.app.insight.industry.PackReportService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.FieldAnswer;
-import com.jitrace.app.web.rest.FindingAnswer;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
-import com.jitrace.app.web.rest.work.JobAnswer;
+import com.jitrace.app.web.rest.FieldResponse;
+import com.jitrace.app.web.rest.FindingResponse;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.work.JobResponse;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -48,9 +48,9 @@ public class PacksResource {
             boolean enabled,
             boolean stopOnFailure,
             Map<String, String> settings,
-            List<FieldAnswer> settingFields,
-            List<FieldAnswer> productFields,
-            List<FieldAnswer> lotFields,
+            List<FieldResponse> settingFields,
+            List<FieldResponse> productFields,
+            List<FieldResponse> lotFields,
             @Schema(description = "Each is pack.report") List<String> reports) {}
 
     @Schema(description = "What is left out stays as it is")
@@ -72,7 +72,7 @@ public class PacksResource {
             @Schema(description = "The last day") String to) {}
 
     public record StoredFindingAnswer(
-            FindingAnswer finding,
+            FindingResponse finding,
 
             @Schema(description = "The first of its items, like 7F3KQ/0-11")
             String goods,
@@ -85,10 +85,10 @@ public class PacksResource {
             @Schema(description = "Milliseconds since 1970") long at) {}
 
     @Inject
-    private ChoosingPacks choosing;
+    private PackSettingsService packSettingsService;
 
     @Inject
-    private OrderingPackReports reports;
+    private PackReportService packReportService;
 
     @Inject
     private PackFindingQueries packFindingQueries;
@@ -96,13 +96,13 @@ public class PacksResource {
     @GET
     @Operation(operationId = "listPacks", summary = "List the installed industry packs")
     public List<PackAnswer> all(@BeanParam AnswerLanguage language) {
-        return choosing.own().installed().stream()
+        return packSettingsService.own().installed().stream()
                 .map(pack -> answer(pack, language.chosen()))
                 .toList();
     }
 
     private PackAnswer answer(PackDescription pack, Language language) {
-        PackChoice choice = choosing.choice(pack.id());
+        PackChoice choice = packSettingsService.choice(pack.id());
         return new PackAnswer(
                 pack.id(),
                 pack.name().in(language),
@@ -110,9 +110,9 @@ public class PacksResource {
                 choice.enabled(),
                 choice.stopOnFailure(),
                 choice.settings(),
-                FieldAnswer.of(pack.settingFields().fields(), language),
-                FieldAnswer.of(pack.productFields().fields(), language),
-                FieldAnswer.of(pack.lotFields().fields(), language),
+                FieldResponse.of(pack.settingFields().fields(), language),
+                FieldResponse.of(pack.productFields().fields(), language),
+                FieldResponse.of(pack.lotFields().fields(), language),
                 pack.reports().stream()
                         .map(report -> pack.qualified(report.id()))
                         .toList());
@@ -123,15 +123,15 @@ public class PacksResource {
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
     @Operation(operationId = "choosePack", summary = "Switch a pack on or off")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response choose(@PathParam("id") String id, PackChoiceRequest request) {
-        BrandPacks own = choosing.own();
+        BrandPacks own = packSettingsService.own();
         if (own.choice(id).isEmpty()
                 && own.installed().stream().noneMatch(pack -> pack.id().equals(id))) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
-        PackChoice known = choosing.choice(id);
-        return ListAnswer.of(choosing.choose(new PackChoice(
+        PackChoice known = packSettingsService.choice(id);
+        return ListResponse.of(packSettingsService.choose(new PackChoice(
                 id,
                 request.enabled(),
                 request.settings().orElse(known.settings()),
@@ -146,14 +146,14 @@ public class PacksResource {
             operationId = "orderPackReport",
             summary = "Order a pack's report",
             description = "The job's file is CSV.")
-    @APIResponseSchema(value = JobAnswer.class, responseCode = "202")
+    @APIResponseSchema(value = JobResponse.class, responseCode = "202")
     public Response order(PackReportRequest request, @BeanParam AnswerLanguage language) {
-        return switch (reports.order(request.report(), request.from(), request.to(), language.chosen())) {
-            case OrderingPackReports.Started started ->
-                Response.accepted(JobAnswer.of(started.job()))
+        return switch (packReportService.order(request.report(), request.from(), request.to(), language.chosen())) {
+            case PackReportService.Started started ->
+                Response.accepted(JobResponse.of(started.job()))
                         .location(URI.create("/api/v1/jobs/" + started.job().id()))
                         .build();
-            case OrderingPackReports.NotStarted not -> ListAnswer.refused(List.of(not.fault()));
+            case PackReportService.NotStarted not -> ListResponse.refused(List.of(not.fault()));
         };
     }
 
@@ -164,14 +164,14 @@ public class PacksResource {
             summary = "List what packs found in steps",
             description = "Newest first.")
     @APIResponseSchema(value = StoredFindingAnswer[].class, responseCode = "200")
-    public Response findings(@BeanParam Slice slice, @BeanParam AnswerLanguage language) {
+    public Response findings(@BeanParam PageParameters slice, @BeanParam AnswerLanguage language) {
         return slice.list(
                 PackFindingQueries.ROWS_MAX,
                 offset -> packFindingQueries
                         .page(new ListQuery("", "", false, 1, PackFindingQueries.ROWS_MAX, offset))
                         .rows(),
                 one -> new StoredFindingAnswer(
-                        FindingAnswer.of(one.finding(), language.chosen()),
+                        FindingResponse.of(one.finding(), language.chosen()),
                         one.goods(),
                         one.items(),
                         one.author(),

@@ -8,10 +8,10 @@ import com.jitrace.app.extension.ruleset.DryRunResult;
 import com.jitrace.app.extension.ruleset.RuleSetVersion;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.ListResponse;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -134,7 +134,7 @@ public class RulesResource {
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
     @Operation(operationId = "importRuleSet", summary = "Replace the draft by a pack file")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response importFile(
             @RequestBody(
                             content =
@@ -147,7 +147,7 @@ public class RulesResource {
                                                             description = PACK_FILE)))
                     InputStream file)
             throws IOException {
-        return ListAnswer.of(drafts.importFile(file.readNBytes(RuleSetDraftService.FILE_BYTES_MAX + 1)));
+        return ListResponse.of(drafts.importFile(file.readNBytes(RuleSetDraftService.FILE_BYTES_MAX + 1)));
     }
 
     @POST
@@ -159,15 +159,15 @@ public class RulesResource {
         return publication
                 .startDryRun()
                 .map(job -> Response.accepted(new RuleDryRunAnswer(job.id())).build())
-                .orElseGet(() -> ListAnswer.of(ListOutcome.NotStored.of("", "own-rules.no-draft")));
+                .orElseGet(() -> ListResponse.of(SaveResult.NotStored.of("", "own-rules.no-draft")));
     }
 
     @POST
     @Path("versions")
     @Allowed(Role.BRAND_ADMIN)
     @Operation(operationId = "publishRuleSet", summary = "Publish the draft as the next version")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response publish() {
-        return ListAnswer.of(publication.publish());
+        return ListResponse.of(publication.publish());
     }
 }

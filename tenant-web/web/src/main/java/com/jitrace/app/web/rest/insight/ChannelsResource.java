@@ -1,15 +1,15 @@
 package com.jitrace.app.web.rest.insight;
 
 import com.jitrace.app.channel.flow.ChannelFilter;
-import com.jitrace.app.channel.flow.ReadingChannels;
-import com.jitrace.app.geo.Areas;
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.channel.flow.ChannelViewService;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -59,9 +59,9 @@ public class ChannelsResource {
         String place = "";
 
         ChannelFilter filter() {
-            int period = Slice.number("days", days, 1);
+            int period = PageParameters.number("days", days, 1);
             if (period > ChannelFilter.DAYS_MAX) {
-                throw Requests.refuse(
+                throw RequestValidation.refuse(
                         "FIELD_FORM", "The parameter \"days\" must be at most " + ChannelFilter.DAYS_MAX + ".");
             }
             return new ChannelFilter(period, product, partner, place);
@@ -140,13 +140,13 @@ public class ChannelsResource {
             @Schema(description = OUTSIDE_GUESSED) long outsideGuessed) {}
 
     @Inject
-    private ReadingChannels channels;
+    private ChannelViewService channelViewService;
 
     @GET
     @Path("places")
     @Operation(operationId = "getChannelPlaces", summary = "Sum up checks by region")
     public List<ChannelPlaceRow> places(@BeanParam ChannelParameters asked) {
-        return channels.places(asked.filter()).stream()
+        return channelViewService.places(asked.filter()).stream()
                 .map(sum -> new ChannelPlaceRow(
                         sum.place(),
                         sum.checks().all(),
@@ -161,9 +161,9 @@ public class ChannelsResource {
     @Path("cities")
     @Operation(operationId = "getChannelCities", summary = "Sum up checks by city")
     public List<ChannelCityRow> cities(@BeanParam ChannelParameters asked, @BeanParam AnswerLanguage language) {
-        return channels.cities(asked.filter()).stream()
+        return channelViewService.cities(asked.filter()).stream()
                 .map(sum -> new ChannelCityRow(
-                        Areas.region(sum.place()),
+                        AreaHierarchy.region(sum.place()),
                         division(sum.place()),
                         Regions.name(sum.place(), language.chosen()),
                         sum.checks().all(),
@@ -175,11 +175,11 @@ public class ChannelsResource {
     @Path("city-flows")
     @Operation(operationId = "getChannelCityFlows", summary = "Sum up diverted items by route between cities")
     public List<ChannelCityFlowRow> cityFlows(@BeanParam ChannelParameters asked) {
-        return channels.cityFlows(asked.filter()).stream()
+        return channelViewService.cityFlows(asked.filter()).stream()
                 .map(flow -> new ChannelCityFlowRow(
-                        Areas.region(flow.from()),
+                        AreaHierarchy.region(flow.from()),
                         division(flow.from()),
-                        Areas.region(flow.to()),
+                        AreaHierarchy.region(flow.to()),
                         division(flow.to()),
                         flow.outside().items(),
                         flow.outside().guessed()))
@@ -187,14 +187,14 @@ public class ChannelsResource {
     }
 
     private static String division(String area) {
-        return Divisions.known(area) ? area : "";
+        return AdministrativeDivisions.known(area) ? area : "";
     }
 
     @GET
     @Path("flows")
     @Operation(operationId = "getChannelFlows", summary = "Sum up diverted items by route")
     public List<ChannelFlowRow> flows(@BeanParam ChannelParameters asked) {
-        return channels.flows(asked.filter()).stream()
+        return channelViewService.flows(asked.filter()).stream()
                 .map(flow -> new ChannelFlowRow(
                         flow.from(),
                         flow.to(),
@@ -207,7 +207,7 @@ public class ChannelsResource {
     @Path("partners")
     @Operation(operationId = "getChannelPartners", summary = "Rank partners by diverted items")
     public List<ChannelPartnerRow> partners(@BeanParam ChannelParameters asked) {
-        return channels.partners(asked.filter()).stream()
+        return channelViewService.partners(asked.filter()).stream()
                 .map(rank -> new ChannelPartnerRow(
                         rank.party(),
                         rank.name(),
@@ -224,7 +224,7 @@ public class ChannelsResource {
     @Path("days")
     @Operation(operationId = "getChannelDays", summary = "Sum up checks by day")
     public List<ChannelDayRow> days(@BeanParam ChannelParameters asked) {
-        return channels.days(asked.filter()).stream()
+        return channelViewService.days(asked.filter()).stream()
                 .map(sum -> new ChannelDayRow(
                         sum.day().toString(),
                         sum.checks().all(),

@@ -7,8 +7,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.ListPage;
 import com.jitrace.app.sync.readmodel.GoodsGroup;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
@@ -98,14 +98,16 @@ public class GoodsResource {
                     String place,
             @Parameter(description = "Counted from 1") @QueryParam("page") @DefaultValue("1") String page,
             @Context UriInfo address) {
-        int wanted = Slice.number("page", page, 1);
+        int wanted = PageParameters.number("page", page, 1);
         GoodsFilter filter = new GoodsFilter(text, product, holder, place.toUpperCase(Locale.ROOT), stage(stage));
         ListPage<GoodsRow> found = goodsListQueries.page(filter, wanted);
         // for a page that does not exist the list gives the nearest one, which a program would count twice
         List<GoodsRow> rows = found.number() == wanted ? found.rows() : List.of();
         Response.ResponseBuilder answer =
                 Response.ok(rows.stream().map(GoodsListRow::of).toList());
-        return (wanted < found.pages() ? answer.header("Link", Slice.linkToNext(address, "page", wanted + 1)) : answer)
+        return (wanted < found.pages()
+                        ? answer.header("Link", PageParameters.linkToNext(address, "page", wanted + 1))
+                        : answer)
                 .build();
     }
 
@@ -113,7 +115,7 @@ public class GoodsResource {
         return Stream.of(GoodsFilter.Stage.values())
                 .filter(stage -> stage.name().equalsIgnoreCase(name))
                 .findFirst()
-                .orElseThrow(() -> Requests.refuse(
+                .orElseThrow(() -> RequestValidation.refuse(
                         "FIELD_FORM",
                         "The parameter \"stage\" must be one of " + Arrays.toString(GoodsFilter.Stage.values()) + "."));
     }

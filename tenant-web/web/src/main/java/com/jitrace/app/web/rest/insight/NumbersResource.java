@@ -1,12 +1,12 @@
 package com.jitrace.app.web.rest.insight;
 
-import com.jitrace.app.insight.numbers.Figures;
 import com.jitrace.app.insight.numbers.OverviewQueries;
+import com.jitrace.app.insight.numbers.StockFigures;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
@@ -66,9 +66,9 @@ public class NumbersResource {
                     @QueryParam("place")
                     @DefaultValue("")
                     String place) {
-        int period = Slice.number("days", days, 1);
+        int period = PageParameters.number("days", days, 1);
         if (period > DAYS_MAX) {
-            throw Requests.refuse("FIELD_FORM", "The parameter \"days\" must be at most " + DAYS_MAX + ".");
+            throw RequestValidation.refuse("FIELD_FORM", "The parameter \"days\" must be at most " + DAYS_MAX + ".");
         }
         OverviewQueries.Cut cut = new OverviewQueries.Cut(period, product, place.toUpperCase(Locale.ROOT));
         return switch (by) {
@@ -77,18 +77,19 @@ public class NumbersResource {
             case "day" -> rows(overviewQueries.byDay(cut), LocalDate::toString);
             case "product" -> rows(overviewQueries.byProduct(cut), GoodsNameQueries.BatchProduct::id);
             default ->
-                throw Requests.refuse("FIELD_FORM", "The parameter \"by\" must be region, holder, day or product.");
+                throw RequestValidation.refuse(
+                        "FIELD_FORM", "The parameter \"by\" must be region, holder, day or product.");
         };
     }
 
-    private static <K> List<NumbersRow> rows(Map<K, Figures> sums, Function<K, String> key) {
+    private static <K> List<NumbersRow> rows(Map<K, StockFigures> sums, Function<K, String> key) {
         return sums.entrySet().stream()
                 .map(sum -> row(key.apply(sum.getKey()), sum.getValue()))
                 .sorted(Comparator.comparing(NumbersRow::key))
                 .toList();
     }
 
-    private static NumbersRow row(String key, Figures sum) {
+    private static NumbersRow row(String key, StockFigures sum) {
         return new NumbersRow(key, sum.stock(), sum.onTheWay(), sum.late(), sum.sold(), sum.checks());
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.insight;
 
-import com.jitrace.app.insight.search.Hit;
+import com.jitrace.app.insight.search.SearchMatch;
 import com.jitrace.app.insight.search.SearchQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -24,7 +24,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 public class SearchResource {
     public record SearchHit(
             @Schema(description = "NEAR is an item whose code differs from the text by one typing error")
-            Hit.Kind kind,
+            SearchMatch.Kind kind,
 
             String id,
             String title,

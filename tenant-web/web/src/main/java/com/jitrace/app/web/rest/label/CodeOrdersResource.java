@@ -2,12 +2,12 @@ package com.jitrace.app.web.rest.label;
 
 import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -27,19 +27,19 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class CodeOrdersResource {
     @Inject
-    private ImportingAtOnce importing;
+    private DirectImportService directImportService;
 
     @POST
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.CODES)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "orderCodesByFile",
             summary = "Order codes and labels for several products",
             description =
                     "The columns are gtin or sku, quantity and lot. The answer's ids are the new batches. One request at /approvals covers all labels.")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response order(@BeanParam LabelOptions labels, @BeanParam ColumnParameters columns, byte[] file) {
-        return ListAnswer.of(
-                importing.take(columns.in(CodeOrderImporter.KIND, labels.options()), file, Integer.MAX_VALUE));
+        return ListResponse.of(directImportService.take(
+                columns.in(CodeOrderImporter.KIND, labels.options()), file, Integer.MAX_VALUE));
     }
 }

@@ -1,19 +1,19 @@
 package com.jitrace.app.web.rest.label;
 
-import com.jitrace.app.goods.label.DesigningLabels;
 import com.jitrace.app.goods.label.LabelDesign;
+import com.jitrace.app.goods.label.LabelDesignService;
 import com.jitrace.app.goods.label.LabelProof;
+import com.jitrace.app.goods.label.LabelProofService;
 import com.jitrace.app.goods.label.LabelStock;
-import com.jitrace.app.goods.label.ProofingLabels;
 import com.jitrace.app.goods.label.Symbology;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Note;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.NoteResponse;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -79,7 +79,7 @@ public class LabelDesignsResource {
                             parts.map(Set::copyOf).orElse(usual.parts()),
                             english.orElse(usual.english()),
                             chinese.orElse(language.isPresent() && english.isPresent() ? "" : usual.chinese()))
-                    .in(language.map(Requests::languageTag).map(Language::new));
+                    .in(language.map(RequestValidation::languageTag).map(Language::new));
         }
     }
 
@@ -97,8 +97,8 @@ public class LabelDesignsResource {
             Optional<String> language,
 
             @Schema(description = "Warnings, in the answer to saving it")
-            Optional<List<Note>> notes) {
-        static LabelDesignAnswer of(DesigningLabels.Saved saved, List<Sentence> warnings) {
+            Optional<List<NoteResponse>> notes) {
+        static LabelDesignAnswer of(LabelDesignService.Saved saved, List<Sentence> warnings) {
             LabelDesign design = saved.design();
             return new LabelDesignAnswer(
                     saved.id(),
@@ -112,54 +112,55 @@ public class LabelDesignsResource {
                     design.english(),
                     design.chinese(),
                     design.language().map(Language::tag),
-                    Note.of(warnings));
+                    NoteResponse.of(warnings));
         }
     }
 
     @Inject
-    private DesigningLabels designs;
+    private LabelDesignService labelDesignService;
 
     @Inject
-    private ProofingLabels proofing;
+    private LabelProofService labelProofService;
 
     @GET
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "listLabelDesigns", summary = "List label designs")
     public List<LabelDesignAnswer> all() {
-        return designs.all().stream()
+        return labelDesignService.all().stream()
                 .map(saved -> LabelDesignAnswer.of(saved, List.of()))
                 .toList();
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "saveLabelDesign", summary = "Add or replace a label design")
     @APIResponseSchema(value = LabelDesignAnswer.class, responseCode = "200")
     public Response save(LabelDesignRequest request) {
-        return switch (designs.save(request.id().orElse(""), request.design())) {
-            case DesigningLabels.Saved saved ->
+        return switch (labelDesignService.save(request.id().orElse(""), request.design())) {
+            case LabelDesignService.Saved saved ->
                 Response.ok(LabelDesignAnswer.of(
-                                saved, proofing.ofSample(saved.design()).warnings()))
+                                saved,
+                                labelProofService.ofSample(saved.design()).warnings()))
                         .build();
-            case DesigningLabels.NotSaved not -> ListAnswer.refused(not.faults());
+            case LabelDesignService.NotSaved not -> ListResponse.refused(not.faults());
         };
     }
 
     @DELETE
     @Path("{id}")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "deleteLabelDesign", summary = "Delete a label design")
     public void delete(@PathParam("id") String id) {
-        if (!designs.delete(id)) {
-            throw Requests.notFound();
+        if (!labelDesignService.delete(id)) {
+            throw RequestValidation.notFound();
         }
     }
 
     @GET
     @Path("{id}/preview")
     @Produces("*/*")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "previewLabelDesign", summary = "Draw a label with a sample code")
     @APIResponse(responseCode = "200", description = "The drawing", content = @Content(mediaType = "image/svg+xml"))
     @APIResponse(responseCode = "422", ref = "Refused")
@@ -168,12 +169,14 @@ public class LabelDesignsResource {
             @Parameter(description = "With the product of this batch") @QueryParam("batch") @DefaultValue("")
                     String batch,
             @Parameter(description = "With this lot of that product") @QueryParam("lot") @DefaultValue("") String lot) {
-        LabelDesign design = designs.find(id).orElseThrow(Requests::notFound);
-        return switch (batch.isEmpty() ? proofing.ofSample(design) : proofing.ofBatch(design, batch, lot)) {
+        LabelDesign design = labelDesignService.find(id).orElseThrow(RequestValidation::notFound);
+        return switch (batch.isEmpty()
+                ? labelProofService.ofSample(design)
+                : labelProofService.ofBatch(design, batch, lot)) {
             case LabelProof.Printable proof ->
                 Response.ok(proof.svg().getBytes(StandardCharsets.UTF_8), "image/svg+xml")
                         .build();
-            case LabelProof.Unprintable not -> ListAnswer.refused(not.faults());
+            case LabelProof.Unprintable not -> ListResponse.refused(not.faults());
         };
     }
 }

@@ -1,17 +1,17 @@
 package com.jitrace.app.web.rest.label;
 
-import com.jitrace.app.goods.label.logistic.LabellingUnits;
 import com.jitrace.app.goods.label.logistic.LogisticFormat;
+import com.jitrace.app.goods.label.logistic.LogisticLabelService;
 import com.jitrace.app.goods.label.logistic.LogisticUnit;
 import com.jitrace.app.goods.label.logistic.PackingListFile;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.pdf.TooSlow;
+import com.jitrace.app.pdf.PdfTimeoutException;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -40,14 +40,14 @@ public class LogisticLabelsResource {
     private static final String BATCH = "For a brand: the cases with items of this batch";
 
     @Inject
-    private LabellingUnits labelling;
+    private LogisticLabelService logisticLabelService;
 
     @Inject
     private Clock clock;
 
     @GET
     @Path("logistic-labels")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "downloadLogisticLabels",
             summary = "Download GS1 labels of cases or pallets",
@@ -65,17 +65,19 @@ public class LogisticLabelsResource {
                     @QueryParam("format")
                     @DefaultValue("pdf")
                     String named) {
-        LogisticFormat format =
-                LogisticFormat.named(named).orElseThrow(() -> Requests.wrongForm("format", "pdf, a4, zpl or zpl300"));
+        LogisticFormat format = LogisticFormat.named(named)
+                .orElseThrow(() -> RequestValidation.wrongForm("format", "pdf, a4, zpl or zpl300"));
         List<LogisticUnit> units = unit.isEmpty()
-                ? labelling.list(
-                        cases(inside, batch), Slice.number("offset", offset, 0), LabellingUnits.LABELS_PER_FILE_MAX)
-                : labelling.find(unit).stream().toList();
+                ? logisticLabelService.list(
+                        cases(inside, batch),
+                        PageParameters.number("offset", offset, 0),
+                        LogisticLabelService.LABELS_PER_FILE_MAX)
+                : logisticLabelService.find(unit).stream().toList();
         if (units.isEmpty()) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
         String name = "labels-" + units.getFirst().number();
-        byte[] file = format.write(units, labelling.sender());
+        byte[] file = format.write(units, logisticLabelService.sender());
         return format.isPdf()
                 ? download(name + ".pdf", "application/pdf", file)
                 : download(name + ".zpl", "text/plain; charset=us-ascii", file);
@@ -83,7 +85,7 @@ public class LogisticLabelsResource {
 
     @GET
     @Path("packing-lists")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "downloadPackingList",
             summary = "Download a packing list",
@@ -95,31 +97,33 @@ public class LogisticLabelsResource {
             @Parameter(description = "pdf or csv") @QueryParam("format") @DefaultValue("pdf") String format,
             @BeanParam AnswerLanguage language) {
         Texts texts = Texts.in(language.chosen());
-        if (labelling.count(cases(unit, batch)) > LabellingUnits.LISTED_CASES_MAX) {
-            throw Requests.refuse("TOO_MANY_CASES", texts.say("logistic.too-many", LabellingUnits.LISTED_CASES_MAX));
+        if (logisticLabelService.count(cases(unit, batch)) > LogisticLabelService.LISTED_CASES_MAX) {
+            throw RequestValidation.refuse(
+                    "TOO_MANY_CASES", texts.say("logistic.too-many", LogisticLabelService.LISTED_CASES_MAX));
         }
-        PackingListFile list = labelling.packingList(cases(unit, batch)).orElseThrow(Requests::notFound);
+        PackingListFile list =
+                logisticLabelService.packingList(cases(unit, batch)).orElseThrow(RequestValidation::notFound);
         String name = "packing-list-" + list.subject();
         return switch (format.toLowerCase(Locale.ROOT)) {
             case "pdf" -> download(name + ".pdf", "application/pdf", pdf(list, texts));
             case "csv" -> download(name + ".csv", "text/csv; charset=utf-8", list.csv());
-            default -> throw Requests.wrongForm("format", "pdf or csv");
+            default -> throw RequestValidation.wrongForm("format", "pdf or csv");
         };
     }
 
     private byte[] pdf(PackingListFile list, Texts texts) {
         try {
             return list.pdf(texts, clock);
-        } catch (TooSlow slow) {
-            throw Requests.refuse("TOO_MANY_CASES", texts.say("logistic.too-slow"));
+        } catch (PdfTimeoutException slow) {
+            throw RequestValidation.refuse("TOO_MANY_CASES", texts.say("logistic.too-slow"));
         }
     }
 
-    private static LabellingUnits.Cases cases(String unit, String batch) {
+    private static LogisticLabelService.Cases cases(String unit, String batch) {
         if (unit.isEmpty() && batch.isEmpty()) {
-            throw Requests.missing("unit");
+            throw RequestValidation.missing("unit");
         }
-        return unit.isEmpty() ? new LabellingUnits.OfBatch(batch) : new LabellingUnits.Inside(unit);
+        return unit.isEmpty() ? new LogisticLabelService.OfBatch(batch) : new LogisticLabelService.Inside(unit);
     }
 
     private static Response download(String name, String type, byte[] file) {

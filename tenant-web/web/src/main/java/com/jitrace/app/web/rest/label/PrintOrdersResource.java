@@ -1,26 +1,26 @@
 package com.jitrace.app.web.rest.label;
 
 import com.jitrace.app.goods.label.LabelFormat;
-import com.jitrace.app.goods.printing.HandingOverPrints;
-import com.jitrace.app.goods.printing.OrderingPrints;
+import com.jitrace.app.goods.printing.PrintHandoverService;
 import com.jitrace.app.goods.printing.PrintOrder;
-import com.jitrace.app.goods.printing.PrintOutcome;
+import com.jitrace.app.goods.printing.PrintOrderService;
+import com.jitrace.app.goods.printing.PrintOrderViewService;
+import com.jitrace.app.goods.printing.PrintReleaseService;
+import com.jitrace.app.goods.printing.PrintReportService;
 import com.jitrace.app.goods.printing.PrintRequest;
-import com.jitrace.app.goods.printing.ReadingPrints;
-import com.jitrace.app.goods.printing.ReleasingPrints;
-import com.jitrace.app.goods.printing.ReportingPrints;
+import com.jitrace.app.goods.printing.PrintResult;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Downloads;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Note;
+import com.jitrace.app.web.rest.FileDownloads;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.NoteResponse;
+import com.jitrace.app.web.rest.PageParameters;
 import com.jitrace.app.web.rest.PlaceFields;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -77,7 +77,7 @@ public class PrintOrdersResource {
             String approval,
 
             @Schema(description = "Warnings about the labels")
-            Optional<List<Note>> notes) {}
+            Optional<List<NoteResponse>> notes) {}
 
     public record PrintReportRequest(
             @Schema(description = "How many labels are good")
@@ -95,40 +95,40 @@ public class PrintOrdersResource {
             implements PlaceFields {}
 
     @Inject
-    private OrderingPrints ordering;
+    private PrintOrderService printOrderService;
 
     @Inject
-    private ReadingPrints reading;
+    private PrintOrderViewService printOrderViewService;
 
     @Inject
-    private HandingOverPrints handingOver;
+    private PrintHandoverService printHandoverService;
 
     @Inject
-    private ReportingPrints reporting;
+    private PrintReportService printReportService;
 
     @Inject
-    private ReleasingPrints releasing;
+    private PrintReleaseService printReleaseService;
 
     @GET
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "listPrintOrders", summary = "List print orders", description = "Newest first.")
-    @APIResponseSchema(value = PrintOrderAnswer[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
+    @APIResponseSchema(value = PrintOrderResponse[].class, responseCode = "200")
+    public Response all(@BeanParam PageParameters slice) {
         return slice.list(
                 ListQuery.PAGE_ROWS_MAX,
-                offset -> reading.page(ListQuery.skipping(offset)).rows(),
+                offset -> printOrderViewService.page(ListQuery.skipping(offset)).rows(),
                 this::describe);
     }
 
     @POST
     @Consumes("application/json")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "orderPrint", summary = "Order labels", description = "Another person must approve it.")
     @APIResponseSchema(value = PrintOrderAsked.class, responseCode = "202")
     public Response order(PrintOrderRequest request) {
         return answer(
-                ordering.order(new PrintRequest(
+                printOrderService.order(new PrintRequest(
                         request.batch(),
                         request.first().orElse(0),
                         request.last(),
@@ -138,24 +138,24 @@ public class PrintOrdersResource {
                         request.lot().orElse(""),
                         request.printer().orElse(""),
                         request.note().orElse(""))),
-                ordered -> Response.accepted(
-                                new PrintOrderAsked(ordered.id(), ordered.approval(), Note.of(ordered.warnings())))
+                ordered -> Response.accepted(new PrintOrderAsked(
+                                ordered.id(), ordered.approval(), NoteResponse.of(ordered.warnings())))
                         .location(URI.create("/api/v1/print-orders/" + ordered.id()))
                         .build());
     }
 
     @GET
     @Path("{id}")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "getPrintOrder", summary = "Get a print order")
-    public PrintOrderAnswer one(@PathParam("id") String id) {
-        return reading.find(id).map(this::describe).orElseThrow(Requests::notFound);
+    public PrintOrderResponse one(@PathParam("id") String id) {
+        return printOrderViewService.find(id).map(this::describe).orElseThrow(RequestValidation::notFound);
     }
 
     @GET
     @Path("{id}/archive")
     @Produces("*/*")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "downloadPrintArchive", summary = "Download the labels, once", description = """
             | format | most labels in a file | in an order |
             |---|---|---|
@@ -186,83 +186,84 @@ public class PrintOrdersResource {
     public Response download(@PathParam("id") String id, @Context HttpServletRequest request) {
         // JAX-RS calls this method for HEAD too, which must not use up the download
         return request.getMethod().equals(HttpMethod.GET)
-                ? answer(handingOver.download(id), Downloads::stream)
+                ? answer(printHandoverService.download(id), FileDownloads::stream)
                 : RestProblems.response(Problem.of(405));
     }
 
     @POST
     @Path("{id}/reopenings")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "reopenPrintOrder", summary = "Allow one more download")
-    @APIResponseSchema(value = PrintOrderAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = PrintOrderResponse.class, responseCode = "200")
     public Response reopen(@PathParam("id") String id) {
-        return changed(handingOver.reopen(id));
+        return changed(printHandoverService.reopen(id));
     }
 
     @POST
     @Path("{id}/withdrawals")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "withdrawPrintOrder", summary = "Withdraw a print order")
-    @APIResponseSchema(value = PrintOrderAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = PrintOrderResponse.class, responseCode = "200")
     public Response withdraw(@PathParam("id") String id) {
-        return changed(handingOver.withdraw(id));
+        return changed(printHandoverService.withdraw(id));
     }
 
     @POST
     @Path("{id}/reports")
     @Consumes("application/json")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "reportPrint",
             summary = "Report good and wasted labels",
             description = "It replaces an earlier report.")
-    @APIResponseSchema(value = PrintOrderAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = PrintOrderResponse.class, responseCode = "200")
     public Response report(@PathParam("id") String id, PrintReportRequest request) {
-        return changed(reporting.report(id, request.printed(), request.wasted()));
+        return changed(printReportService.report(id, request.printed(), request.wasted()));
     }
 
     @POST
     @Path("{id}/acceptances")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "acceptPrintReport", summary = "Accept a report and cancel its wasted codes")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response accept(@PathParam("id") String id, PrintAcceptance request) {
         return answer(
-                reporting.accept(id, request.report()),
-                waiting -> Response.accepted(
-                                new Submitted(waiting.outboxIds(), Optional.of(waiting.items()), Optional.empty()))
+                printReportService.accept(id, request.report()),
+                waiting -> Response.accepted(new SubmissionAccepted(
+                                waiting.outboxIds(), Optional.of(waiting.items()), Optional.empty()))
                         .build());
     }
 
     @POST
     @Path("{id}/releases")
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "releasePrinted", summary = "Release the items with good labels")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response release(@PathParam("id") String id, PrintRelease request) {
-        return Answers.recorded(releasing
+        return RestResponses.recorded(printReleaseService
                 .release(id, request.first().orElse(0), request.last().orElse(Integer.MAX_VALUE), request.where())
-                .orElseThrow(Requests::notFound));
+                .orElseThrow(RequestValidation::notFound));
     }
 
-    private PrintOrderAnswer describe(PrintOrder order) {
-        return PrintOrderAnswer.of(order, reading.brandName(order), reading.balance(order));
+    private PrintOrderResponse describe(PrintOrder order) {
+        return PrintOrderResponse.of(
+                order, printOrderViewService.brandName(order), printOrderViewService.balance(order));
     }
 
-    private Response changed(PrintOutcome<PrintOrder> outcome) {
+    private Response changed(PrintResult<PrintOrder> outcome) {
         return answer(outcome, order -> Response.ok(describe(order)).build());
     }
 
-    private static <T> Response answer(PrintOutcome<T> outcome, Function<T, Response> success) {
+    private static <T> Response answer(PrintResult<T> outcome, Function<T, Response> success) {
         return switch (outcome) {
-            case PrintOutcome.Done<T> done -> success.apply(done.value());
-            case PrintOutcome.Refused<T> refused -> ListAnswer.refused(refused.faults());
-            case PrintOutcome.Unknown<T> unknown -> throw Requests.notFound();
+            case PrintResult.Done<T> done -> success.apply(done.value());
+            case PrintResult.Refused<T> refused -> ListResponse.refused(refused.faults());
+            case PrintResult.Unknown<T> unknown -> throw RequestValidation.notFound();
         };
     }
 }

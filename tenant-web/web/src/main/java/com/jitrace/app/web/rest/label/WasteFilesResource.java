@@ -2,12 +2,12 @@ package com.jitrace.app.web.rest.label;
 
 import com.jitrace.app.goods.printing.WasteImporter;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -31,17 +31,17 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class WasteFilesResource {
     @Inject
-    private ImportingAtOnce importing;
+    private DirectImportService directImportService;
 
     @POST
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.CODES)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "importWasteFile",
             summary = "Report a print run from CSV or XLSX",
             description = "The columns are label, last and status. The answer counts the wasted labels as added.")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response take(
             @Parameter(required = true, description = "The id of the print order")
                     @QueryParam("order")
@@ -53,7 +53,7 @@ public class WasteFilesResource {
                     String printed,
             @BeanParam ColumnParameters columns,
             byte[] file) {
-        return ListAnswer.of(importing.take(
+        return ListResponse.of(directImportService.take(
                 columns.in(WasteImporter.KIND, WasteImporter.options(order, printed)), file, Integer.MAX_VALUE));
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.line;
 
-import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.web.rest.PlaceFields;
@@ -29,7 +29,7 @@ public class LinePlace implements PlaceFields {
         return Optional.ofNullable(city);
     }
 
-    public ImportOptions options(LastPlaces places) {
-        return PlaceOption.of(where().or(places::ofOwnSiteForAnyBrand));
+    public ImportOptions options(LastPlaceService lastPlaceService) {
+        return PlaceOption.of(where().or(lastPlaceService::ofOwnSiteForAnyBrand));
     }
 }

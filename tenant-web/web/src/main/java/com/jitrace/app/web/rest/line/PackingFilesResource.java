@@ -1,18 +1,18 @@
 package com.jitrace.app.web.rest.line;
 
 import com.jitrace.app.goods.packing.LineImporter;
-import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.Note;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.NoteResponse;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -42,17 +42,17 @@ public class PackingFilesResource {
             int items,
             long cases,
             long pallets,
-            Optional<List<Note>> notes) {}
+            Optional<List<NoteResponse>> notes) {}
 
     @Inject
-    private ImportingAtOnce importing;
+    private DirectImportService directImportService;
 
     @Inject
-    private LastPlaces places;
+    private LastPlaceService lastPlaceService;
 
     @POST
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.CAPTURE)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "importPackingFile",
@@ -65,24 +65,24 @@ public class PackingFilesResource {
             @BeanParam ColumnParameters columns,
             @BeanParam AnswerLanguage language,
             byte[] file) {
-        ImportingAtOnce.Imported imported =
-                importing.take(columns.in(LineImporter.KIND, place.options(places)), file, 0);
+        DirectImportService.Imported imported =
+                directImportService.take(columns.in(LineImporter.KIND, place.options(lastPlaceService)), file, 0);
         FileCheck check = imported.check();
         return imported.job()
-                .map(job -> Answers.started(
+                .map(job -> RestResponses.started(
                         new PackingFileAnswer(
                                 job,
                                 Integer.parseInt(check.fact(LineImporter.ITEMS)),
                                 Long.parseLong(check.fact(LineImporter.CASES)),
                                 Long.parseLong(check.fact(LineImporter.PALLETS)),
-                                Note.of(check.notes())),
+                                NoteResponse.of(check.notes())),
                         job))
-                .orElseGet(() -> Answers.refused(
+                .orElseGet(() -> RestResponses.refused(
                         "NOT_IMPORTED",
                         "Nothing was imported",
                         check.faults().stream()
                                 .limit(FAULTS_MAX)
-                                .map(fault -> new Answers.Fault(
+                                .map(fault -> new RestResponses.Fault(
                                         fault.line() == 0 ? "" : "row " + fault.line(),
                                         fault.code(),
                                         fault.in(Texts.in(language.chosen()))))

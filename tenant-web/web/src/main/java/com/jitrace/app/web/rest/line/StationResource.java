@@ -1,19 +1,19 @@
 package com.jitrace.app.web.rest.line;
 
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.outcome.Refusal;
-import com.jitrace.app.goods.packing.PackingByScans;
-import com.jitrace.app.goods.packing.Station;
-import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.goods.packing.PackingStation;
+import com.jitrace.app.goods.packing.ScanPackingService;
+import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.goods.unit.UnitNumber;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.PlaceFields;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -57,7 +57,7 @@ public class StationResource {
             String code) {}
 
     public record StationAnswer(
-            Station.Awaited awaits,
+            PackingStation.Awaited awaits,
 
             @Schema(description = "What to do next, as a sentence")
             String prompt,
@@ -75,80 +75,80 @@ public class StationResource {
             List<String> closed) {}
 
     @Inject
-    private PackingByScans packing;
+    private ScanPackingService scanPackingService;
 
     @Inject
-    private LastPlaces places;
+    private LastPlaceService lastPlaceService;
 
     @GET
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "getPackingStation", summary = "Get the open case and pallet")
     public StationAnswer read(@BeanParam AnswerLanguage language) {
-        Station station = packing.station().orElseThrow(Requests::notFound);
+        PackingStation station = scanPackingService.station().orElseThrow(RequestValidation::notFound);
         return new StationAnswer(
                 station.awaits(),
                 station.prompt(Texts.in(language.chosen())),
                 station.setup().itemsPerCase(),
                 station.setup().casesPerPallet(),
-                packing.labels(station),
+                scanPackingService.labels(station),
                 station.cases().stream().map(UnitNumber::value).toList(),
                 station.closed().stream().map(UnitNumber::value).toList());
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "startPacking", summary = "Start packing by scans")
     @APIResponseSchema(value = StationAnswer.class, responseCode = "200")
     public Response start(StationRequest request, @BeanParam AnswerLanguage language) {
         return answer(
-                packing.start(new Station.Setup(
+                scanPackingService.start(new PackingStation.Setup(
                         request.itemsPerCase(),
                         request.casesPerPallet().orElse(0),
                         request.numbered().orElse(false),
                         request.lot().orElse(""),
-                        request.where().or(places::ofOwnSiteForAnyBrand))),
+                        request.where().or(lastPlaceService::ofOwnSiteForAnyBrand))),
                 language);
     }
 
     @POST
     @Path("scans")
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "scanForPacking", summary = "Scan an item or a label")
     @APIResponseSchema(value = StationAnswer.class, responseCode = "200")
     public Response scan(StationScan request, @BeanParam AnswerLanguage language) {
-        return answer(packing.scan(request.code()), language);
+        return answer(scanPackingService.scan(request.code()), language);
     }
 
     @POST
     @Path("closings")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "closePackingUnit", summary = "Close a case or pallet early")
     @APIResponseSchema(value = StationAnswer.class, responseCode = "200")
     public Response close(@BeanParam AnswerLanguage language) {
-        return answer(packing.close(), language);
+        return answer(scanPackingService.close(), language);
     }
 
     @POST
     @Path("reversals")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "undoPackingScan", summary = "Take back the last scan")
     @APIResponseSchema(value = StationAnswer.class, responseCode = "200")
     public Response undo(@BeanParam AnswerLanguage language) {
-        return answer(packing.undo(), language);
+        return answer(scanPackingService.undo(), language);
     }
 
     @DELETE
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "finishPacking", summary = "Finish packing by scans")
     public void finish() {
-        packing.finish();
+        scanPackingService.finish();
     }
 
     private Response answer(List<Refusal> refusals, AnswerLanguage language) {
         return refusals.isEmpty()
                 ? Response.ok(read(language)).build()
-                : Answers.recorded(new Recorded.NotRecorded(refusals), language.chosen(), Map.of());
+                : RestResponses.recorded(new RecordingResult.NotRecorded(refusals), language.chosen(), Map.of());
     }
 }

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.line;
 
-import com.jitrace.app.goods.nfc.TaggingItems;
+import com.jitrace.app.goods.nfc.NfcTagService;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -52,16 +52,17 @@ public class TagsResource {
             boolean withdrawn) {}
 
     @Inject
-    private TaggingItems tagging;
+    private NfcTagService nfcTagService;
 
     @GET
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "listTags", summary = "List the items with NFC tags", description = "Newest first.")
     @APIResponseSchema(value = TagRangeAnswer[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
+    public Response all(@BeanParam PageParameters slice) {
         return slice.list(
-                TaggingItems.ROWS_MAX,
-                offset -> tagging.page(new ListQuery("", "", false, 1, TaggingItems.ROWS_MAX, offset))
+                NfcTagService.ROWS_MAX,
+                offset -> nfcTagService
+                        .page(new ListQuery("", "", false, 1, NfcTagService.ROWS_MAX, offset))
                         .rows(),
                 one -> new TagRangeAnswer(
                         one.id(),
@@ -74,7 +75,7 @@ public class TagsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "askForTagFile", summary = "Ask for an NFC set-up file", description = """
             Another person must approve it. The file is downloaded like an export.
 
@@ -100,24 +101,25 @@ public class TagsResource {
             """)
     @APIResponseSchema(value = TagFileAsked.class, responseCode = "202")
     public Response ask(TagFileRequest request) {
-        return switch (tagging.ask(new Selection.Range(request.batch(), request.first(), request.last()))) {
-            case TaggingItems.Asked asked ->
+        return switch (nfcTagService.ask(new Selection.Range(request.batch(), request.first(), request.last()))) {
+            case NfcTagService.Asked asked ->
                 Response.accepted(new TagFileAsked(asked.approval()))
                         .location(URI.create("/api/v1/approvals/" + asked.approval()))
                         .build();
-            case TaggingItems.NotAsked not ->
-                Answers.refused("NOT_ASKED", "Nothing was asked for", List.of(Answers.Fault.of("", not.refusal())));
+            case NfcTagService.NotAsked not ->
+                RestResponses.refused(
+                        "NOT_ASKED", "Nothing was asked for", List.of(RestResponses.Fault.of("", not.refusal())));
         };
     }
 
     @DELETE
     @Path("{id}")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "withdrawTags", summary = "Stop checking these tags")
     public void withdraw(@PathParam("id") String id) {
-        if (!tagging.withdraw(id)) {
-            throw Requests.notFound();
+        if (!nfcTagService.withdraw(id)) {
+            throw RequestValidation.notFound();
         }
     }
 }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.market;
 
-import com.jitrace.app.goods.arrival.ConfirmingDeliveries;
+import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
 import com.jitrace.app.goods.arrival.LotReceiverQueries;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -53,7 +53,7 @@ public class ArrivalsResource {
             @Schema(description = "Its number, or empty") String despatch) {}
 
     @Inject
-    private ConfirmingDeliveries deliveries;
+    private DeliveryConfirmationService deliveryConfirmationService;
 
     @Inject
     private LotReceiverQueries lotReceiverQueries;
@@ -67,7 +67,7 @@ public class ArrivalsResource {
     public List<LotShipmentAnswer> ofLot(
             @QueryParam("lot") @Parameter(required = true, description = "The lot's id or label") @Nullable
                     String lot) {
-        return lotReceiverQueries.of(Requests.text(Optional.ofNullable(lot), "lot")).stream()
+        return lotReceiverQueries.of(RequestValidation.text(Optional.ofNullable(lot), "lot")).stream()
                 .map(one -> new LotShipmentAnswer(
                         one.party(), one.receiver(), one.shippedAt(), one.items(), one.order(), one.despatch()))
                 .toList();
@@ -77,22 +77,22 @@ public class ArrivalsResource {
     @Consumes("application/json")
     @Operation(operationId = "confirmDelivery", summary = "Confirm that shipments have reached a partner")
     public ArrivalAnswer confirm(ArrivalRequest request) {
-        return deliveries
+        return deliveryConfirmationService
                 .confirm(request.partner(), request.batch().orElse(""))
                 .map(ArrivalAnswer::new)
-                .orElseThrow(Requests::notFound);
+                .orElseThrow(RequestValidation::notFound);
     }
 
     @POST
     @Path("silent-partners")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "setPartnerSilent", summary = "Say whether a partner has stopped recording")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response silence(SilenceRequest request) {
-        if (!deliveries.setSilent(request.partner(), request.silent())) {
-            throw Requests.notFound();
+        if (!deliveryConfirmationService.setSilent(request.partner(), request.silent())) {
+            throw RequestValidation.notFound();
         }
         return Response.noContent().build();
     }

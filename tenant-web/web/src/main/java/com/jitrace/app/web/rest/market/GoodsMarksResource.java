@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.market;
 
 import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkService;
 import com.jitrace.app.goods.mark.GoodsName;
-import com.jitrace.app.goods.mark.MarkingGoods;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.cases.CaseCalls;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -74,7 +74,7 @@ public class GoodsMarksResource {
             long items) {}
 
     @Inject
-    private MarkingGoods marking;
+    private GoodsMarkService goodsMarkService;
 
     @GET
     @Operation(
@@ -82,10 +82,11 @@ public class GoodsMarksResource {
             summary = "List lost goods and testers",
             description = "Those in force first, then the newest.")
     @APIResponseSchema(value = GoodsMarkAnswer[].class, responseCode = "200")
-    public Response list(@BeanParam Slice slice) {
+    public Response list(@BeanParam PageParameters slice) {
         return slice.list(
                 ROWS_MAX,
-                offset -> marking.page(new ListQuery("", "", false, 1, ROWS_MAX, offset))
+                offset -> goodsMarkService
+                        .page(new ListQuery("", "", false, 1, ROWS_MAX, offset))
                         .rows(),
                 one -> new GoodsMarkAnswer(
                         one.id(),
@@ -112,19 +113,19 @@ public class GoodsMarksResource {
         GoodsName goods = new GoodsName(
                 CaseCalls.constant(GoodsName.Kind.class, "by", request.by().orElse("CODES")),
                 String.join("\n", request.goods()));
-        return switch (marking.mark(
+        return switch (goodsMarkService.mark(
                 goods,
                 CaseCalls.constant(GoodsMark.class, "mark", request.mark()),
                 request.words().orElse(""))) {
-            case MarkingGoods.Marked marked ->
+            case GoodsMarkService.Marked marked ->
                 Response.ok(new GoodsMarkOutcome(marked.id(), marked.items(), marked.sold()))
                         .build();
-            case MarkingGoods.NotMarked not ->
-                Answers.refused(
+            case GoodsMarkService.NotMarked not ->
+                RestResponses.refused(
                         "NOT_MARKED",
                         "Nothing was stored",
                         not.refusals().stream()
-                                .map(refusal -> Answers.Fault.of(refusal.subject(), refusal))
+                                .map(refusal -> RestResponses.Fault.of(refusal.subject(), refusal))
                                 .toList());
         };
     }
@@ -134,8 +135,8 @@ public class GoodsMarksResource {
     @Operation(operationId = "liftGoodsMark", summary = "Lift a mark from all its goods")
     @APIResponse(responseCode = "204", description = "Lifted")
     public Response lift(@PathParam("id") String id) {
-        if (!marking.lift(CaseCalls.id(id))) {
-            throw Requests.notFound();
+        if (!goodsMarkService.lift(CaseCalls.id(id))) {
+            throw RequestValidation.notFound();
         }
         return Response.noContent().build();
     }

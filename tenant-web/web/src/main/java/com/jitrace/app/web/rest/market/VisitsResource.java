@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.market;
 
-import com.jitrace.app.channel.inspection.InspectingSellers;
+import com.jitrace.app.channel.inspection.SellerInspectionService;
 import com.jitrace.app.channel.inspection.SellerVisit;
 import com.jitrace.app.channel.inspection.ShelfItem;
 import com.jitrace.app.goods.recording.PlaceInput;
@@ -8,8 +8,8 @@ import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.PlaceFields;
+import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -63,7 +63,7 @@ public class VisitsResource {
             @Schema(description = "The number of its case") long alert) {}
 
     @Inject
-    private InspectingSellers inspecting;
+    private SellerInspectionService sellerInspectionService;
 
     @POST
     @Path("scans")
@@ -74,7 +74,7 @@ public class VisitsResource {
             description = "It stores nothing and counts no check.")
     public ShelfAnswer lookUp(ShelfScan scan, @BeanParam AnswerLanguage language) {
         Texts text = Texts.in(language.chosen());
-        ShelfItem item = inspecting.lookUp(
+        ShelfItem item = sellerInspectionService.lookUp(
                 scan.code(),
                 scan.where().map(PlaceInput::region).orElse(""),
                 scan.where().map(PlaceInput::city).orElse(""));
@@ -95,19 +95,19 @@ public class VisitsResource {
     @APIResponseSchema(value = VisitAnswer.class, responseCode = "201")
     public Response record(VisitRequest request) {
         Optional<PlaceInput> where = request.where();
-        return switch (inspecting.record(new SellerVisit(
+        return switch (sellerInspectionService.record(new SellerVisit(
                 request.bought().orElse(false),
                 request.seller(),
                 where.map(PlaceInput::region).orElse(""),
                 where.map(PlaceInput::city).orElse(""),
                 request.codes(),
                 request.words().orElse("")))) {
-            case InspectingSellers.Opened opened ->
+            case SellerInspectionService.Opened opened ->
                 Response.status(Response.Status.CREATED)
                         .entity(new VisitAnswer(opened.alert()))
                         .build();
-            case InspectingSellers.NotOpened not ->
-                Answers.refused("VISIT", "Nothing was stored", List.of(Answers.Fault.of("", not.key())));
+            case SellerInspectionService.NotOpened not ->
+                RestResponses.refused("VISIT", "Nothing was stored", List.of(RestResponses.Fault.of("", not.key())));
         };
     }
 }

@@ -1,15 +1,15 @@
 package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.delivery.DeliveryDecision;
+import com.jitrace.app.goods.delivery.DeliverySettlementService;
 import com.jitrace.app.goods.delivery.DeliveryState;
 import com.jitrace.app.goods.delivery.ReportedPieces;
-import com.jitrace.app.goods.delivery.SettlingDeliveries;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.PlaceFields;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -90,7 +90,7 @@ public class DeliveryReportsResource {
     public record SettlementAnswer(DeliveryDecision done, int items, List<Long> submissions) {}
 
     @Inject
-    private SettlingDeliveries settling;
+    private DeliverySettlementService deliverySettlementService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
@@ -99,13 +99,13 @@ public class DeliveryReportsResource {
             summary = "List missing and damaged pieces",
             description = "Open reports come first.")
     public List<DeliveryReport> all() {
-        return settling.all().stream().map(DeliveryReport::of).toList();
+        return deliverySettlementService.all().stream().map(DeliveryReport::of).toList();
     }
 
     @POST
     @Path("decisions")
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "settleDeliveryReport", summary = "Decide about missing or damaged pieces")
     @APIResponseSchema(value = SettlementAnswer.class, responseCode = "200")
     public Response decide(SettlementRequest request) {
@@ -113,19 +113,19 @@ public class DeliveryReportsResource {
         DeliveryDecision decision = Arrays.stream(DeliveryDecision.values())
                 .filter(one -> one.name().equals(named))
                 .findFirst()
-                .orElseThrow(
-                        () -> Requests.wrongForm("decision", "one of " + Arrays.toString(DeliveryDecision.values())));
-        return switch (settling.settle(request.report(), decision, request.where())) {
-            case SettlingDeliveries.Settled settled ->
+                .orElseThrow(() -> RequestValidation.wrongForm(
+                        "decision", "one of " + Arrays.toString(DeliveryDecision.values())));
+        return switch (deliverySettlementService.settle(request.report(), decision, request.where())) {
+            case DeliverySettlementService.Settled settled ->
                 Response.ok(new SettlementAnswer(settled.done(), settled.items(), settled.outboxIds()))
                         .build();
-            case SettlingDeliveries.NotSettled not
-            when not.code().equals(SettlingDeliveries.UNKNOWN) -> throw Requests.notFound();
-            case SettlingDeliveries.NotSettled not ->
-                Answers.refused(
+            case DeliverySettlementService.NotSettled not
+            when not.code().equals(DeliverySettlementService.UNKNOWN) -> throw RequestValidation.notFound();
+            case DeliverySettlementService.NotSettled not ->
+                RestResponses.refused(
                         "NOT_DECIDED",
                         "Nothing was decided",
-                        List.of(Answers.Fault.of(not.refusal().subject(), not.refusal())));
+                        List.of(RestResponses.Fault.of(not.refusal().subject(), not.refusal())));
         };
     }
 }

@@ -1,16 +1,16 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.despatch.AnnouncingDespatches;
-import com.jitrace.app.goods.despatch.CountingDespatches;
+import com.jitrace.app.goods.despatch.DespatchAnnouncementService;
+import com.jitrace.app.goods.despatch.DespatchCountService;
 import com.jitrace.app.goods.despatch.DespatchQueries;
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -47,54 +47,55 @@ public class DespatchesResource {
     private DespatchQueries despatchQueries;
 
     @Inject
-    private AnnouncingDespatches announcing;
+    private DespatchAnnouncementService despatchAnnouncementService;
 
     @Inject
-    private CountingDespatches counting;
+    private DespatchCountService despatchCountService;
 
     @GET
     @Operation(operationId = "listDespatches", summary = "List despatches, those that differ first")
-    @APIResponseSchema(value = DespatchAnswer[].class, responseCode = "200")
+    @APIResponseSchema(value = DespatchResponse[].class, responseCode = "200")
     public Response all(
             @QueryParam("number") @Parameter(description = "A part of a despatch or order number") @Nullable
                     String number,
-            @BeanParam Slice slice) {
+            @BeanParam PageParameters slice) {
         return slice.list(
                 DespatchQueries.ROWS_MAX,
                 offset -> despatchQueries.list(Objects.requireNonNullElse(number, ""), false, offset),
-                DespatchAnswer::of);
+                DespatchResponse::of);
     }
 
     @GET
     @Path("{id}")
     @Operation(operationId = "readDespatch", summary = "Read a despatch")
-    public DespatchAnswer one(@PathParam("id") String id) {
-        return despatchQueries.find(id).map(DespatchAnswer::of).orElseThrow(Requests::notFound);
+    public DespatchResponse one(@PathParam("id") String id) {
+        return despatchQueries.find(id).map(DespatchResponse::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "announceDespatch", summary = "Announce a despatch or replace its lines")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @APIResponseSchema(value = AnnouncedDespatch.class, responseCode = "200")
     public Response announce(AnnouncementRequest request, @BeanParam AnswerLanguage language) {
-        return switch (announcing.announce(request.to(), request.advice().read())) {
-            case AnnouncingDespatches.Announced announced ->
+        return switch (despatchAnnouncementService.announce(
+                request.to(), request.advice().read())) {
+            case DespatchAnnouncementService.Announced announced ->
                 Response.ok(new AnnouncedDespatch(announced.id())).build();
-            case AnnouncingDespatches.NotAnnounced not ->
-                Answers.recorded(new Recorded.NotRecorded(not.refusals()), language.chosen(), Map.of());
+            case DespatchAnnouncementService.NotAnnounced not ->
+                RestResponses.recorded(new RecordingResult.NotRecorded(not.refusals()), language.chosen(), Map.of());
         };
     }
 
     @DELETE
     @Path("{id}/surplus")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "removeSurplus", summary = "Take extra goods out of the count")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
     public void removeSurplus(@PathParam("id") String id) {
-        if (!counting.removeSurplus(id)) {
-            throw Requests.notFound();
+        if (!despatchCountService.removeSurplus(id)) {
+            throw RequestValidation.notFound();
         }
     }
 }

@@ -2,13 +2,13 @@ package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.organisation.importing.FileCheck;
-import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Note;
+import com.jitrace.app.web.rest.NoteResponse;
+import com.jitrace.app.web.rest.RestResponses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public record ImportDryRun(
         @Schema(description = "How many more there are; bad-rows.csv has their rows")
         Optional<Integer> unlistedFaults,
 
-        List<Note> notes) {
+        List<NoteResponse> notes) {
     public record ImportFault(
             @Schema(description = "Counted from the header") int row,
 
@@ -44,12 +44,12 @@ public record ImportDryRun(
             String problem,
             String suggestion) {}
 
-    static ImportDryRun of(ImportOutcome.Preview preview) {
+    static ImportDryRun of(ImportResult.Preview preview) {
         FileCheck check = preview.check();
         FieldFile file = check.file();
         List<FieldFault> all = check.faults();
         List<ImportFault> faults = all.stream()
-                .limit(Answers.FAULTS_MAX)
+                .limit(RestResponses.FAULTS_MAX)
                 .map(fault -> new ImportFault(
                         file.table().row(fault.line()),
                         fault.line(),
@@ -68,6 +68,6 @@ public record ImportDryRun(
                 new TreeMap<>(file.columns()),
                 faults,
                 Optional.of(all.size() - faults.size()).filter(unlisted -> unlisted > 0),
-                Note.of(check.notes()).orElse(List.of()));
+                NoteResponse.of(check.notes()).orElse(List.of()));
     }
 }

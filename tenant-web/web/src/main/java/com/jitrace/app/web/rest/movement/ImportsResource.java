@@ -1,20 +1,20 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.fileimport.ImportingMovements;
+import com.jitrace.app.goods.fileimport.MovementImportService;
 import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.text.WrittenTime;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.FindingAnswer;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.FindingResponse;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -63,7 +63,7 @@ public class ImportsResource {
             @Schema(description = "Present while a job records the file, as for more than 10,000 rows")
             Optional<String> job,
 
-            Optional<List<FindingAnswer>> findings) {}
+            Optional<List<FindingResponse>> findings) {}
 
     public record ImportCell(int row, String field, String value) {}
 
@@ -72,11 +72,11 @@ public class ImportsResource {
             Optional<Boolean> leaveOut) {}
 
     @Inject
-    private ImportingMovements importing;
+    private MovementImportService movementImportService;
 
     @POST
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.CAPTURE)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "readImport", summary = "Make the dry run of a CSV or XLSX file", description = """
             The names in the header identify the columns.
@@ -105,13 +105,13 @@ public class ImportsResource {
             @BeanParam ColumnParameters columns,
             byte[] file) {
         ZoneId known = WrittenTime.zone(zone == null ? "" : zone)
-                .orElseThrow(() ->
-                        Requests.refuse("FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown")));
-        ImportOutcome outcome = importing.read(
+                .orElseThrow(() -> RequestValidation.refuse(
+                        "FIELD_FORM", Texts.in(Language.ENGLISH).say("table.zone-unknown")));
+        ImportResult outcome = movementImportService.read(
                 archive.in(MovementImporter.options(Optional.ofNullable(act).orElse(""), known)),
                 file,
                 columns.choices());
-        return outcome instanceof ImportOutcome.Preview run
+        return outcome instanceof ImportResult.Preview run
                 ? Response.created(address(run.file().id()))
                         .entity(ImportDryRun.of(run))
                         .build()
@@ -130,13 +130,13 @@ public class ImportsResource {
             description = "The file is recorded",
             content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response look(@PathParam("id") String id) {
-        return answer(importing.look(id));
+        return answer(movementImportService.look(id));
     }
 
     @POST
     @Path("{id}/columns")
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "assignImportColumns",
             summary = "Map a file's columns to fields",
@@ -150,13 +150,13 @@ public class ImportsResource {
             description = "The file is recorded",
             content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response map(@PathParam("id") String id, Map<String, Integer> columns) {
-        return answer(importing.map(id, columns));
+        return answer(movementImportService.map(id, columns));
     }
 
     @POST
     @Path("{id}/cells")
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "changeImportCell", summary = "Change one cell")
     @APIResponse(
             responseCode = "200",
@@ -167,7 +167,7 @@ public class ImportsResource {
             description = "The file is recorded",
             content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response mend(@PathParam("id") String id, ImportCell cell) {
-        return answer(importing.mend(id, cell.row(), cell.field(), cell.value()));
+        return answer(movementImportService.mend(id, cell.row(), cell.field(), cell.value()));
     }
 
     @GET
@@ -182,13 +182,13 @@ public class ImportsResource {
             description = "OK",
             content = @Content(mediaType = "text/csv", schema = @Schema(implementation = String.class)))
     public InputStream badRows(@PathParam("id") String id) {
-        return importing.badRows(id).orElseThrow(Requests::notFound);
+        return movementImportService.badRows(id).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
     @Path("{id}/commits")
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "commitImport", summary = "Record a file's rows")
     @APIResponse(
             responseCode = "200",
@@ -199,13 +199,13 @@ public class ImportsResource {
             description = "The file is recorded",
             content = @Content(schema = @Schema(implementation = ImportReceipt.class)))
     public Response commit(@PathParam("id") String id, ImportCommit request) {
-        return answer(importing.commit(id, request.leaveOut().orElse(false), ROWS_AT_ONCE_MAX));
+        return answer(movementImportService.commit(id, request.leaveOut().orElse(false), ROWS_AT_ONCE_MAX));
     }
 
-    private static Response answer(ImportOutcome outcome) {
+    private static Response answer(ImportResult outcome) {
         return switch (outcome) {
-            case ImportOutcome.Preview run -> Response.ok(ImportDryRun.of(run)).build();
-            case ImportOutcome.Receipt receipt ->
+            case ImportResult.Preview run -> Response.ok(ImportDryRun.of(run)).build();
+            case ImportResult.Receipt receipt ->
                 Response.accepted(new ImportReceipt(
                                 receipt.file().id(),
                                 receipt.file().options().text(MovementImporter.ACT),
@@ -214,13 +214,13 @@ public class ImportsResource {
                                 receipt.again(),
                                 receipt.file().submissions(),
                                 Optional.of(receipt.file().job()).filter(job -> !receipt.isRecorded()),
-                                Answers.unlessEmpty(receipt.findings().stream()
-                                        .map(finding -> FindingAnswer.of(finding, Language.ENGLISH))
+                                RestResponses.unlessEmpty(receipt.findings().stream()
+                                        .map(finding -> FindingResponse.of(finding, Language.ENGLISH))
                                         .toList())))
                         .location(address(receipt.file().id()))
                         .build();
-            case ImportOutcome.Unknown unknown -> throw Requests.notFound();
-            case ImportOutcome.Refused(FieldFault not) -> Answers.notImported(not.code(), not.why());
+            case ImportResult.Unknown unknown -> throw RequestValidation.notFound();
+            case ImportResult.Refused(FieldFault not) -> RestResponses.notImported(not.code(), not.why());
         };
     }
 

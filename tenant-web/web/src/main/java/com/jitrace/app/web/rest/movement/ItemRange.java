@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.custody.GoodsAtHand;
+import com.jitrace.app.goods.custody.HeldGoodsService;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -27,15 +27,15 @@ public record ItemRange(
 
         @Schema(description = "Under way: whether they take longer than usual")
         Optional<Boolean> late) {
-    static List<ItemRange> of(List<GoodsAtHand.Lot> lots) {
+    static List<ItemRange> of(List<HeldGoodsService.Lot> lots) {
         return lots.stream().map(lot -> of(lot, Optional.empty())).toList();
     }
 
-    static ItemRange underWay(GoodsAtHand.UnderWay sent) {
+    static ItemRange underWay(HeldGoodsService.UnderWay sent) {
         return of(sent.lot(), Optional.of(sent));
     }
 
-    private static ItemRange of(GoodsAtHand.Lot lot, Optional<GoodsAtHand.UnderWay> sent) {
+    private static ItemRange of(HeldGoodsService.Lot lot, Optional<HeldGoodsService.UnderWay> sent) {
         return new ItemRange(
                 lot.ref(),
                 lot.first(),
@@ -45,8 +45,8 @@ public record ItemRange(
                 lot.place(),
                 lot.unit(),
                 lot.sscc(),
-                sent.map(GoodsAtHand.UnderWay::to),
-                sent.map(GoodsAtHand.UnderWay::since),
-                sent.map(GoodsAtHand.UnderWay::late));
+                sent.map(HeldGoodsService.UnderWay::to),
+                sent.map(HeldGoodsService.UnderWay::since),
+                sent.map(HeldGoodsService.UnderWay::late));
     }
 }

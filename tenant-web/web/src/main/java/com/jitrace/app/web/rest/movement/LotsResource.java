@@ -1,24 +1,24 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.lot.DatingLots;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.lot.LotImporter;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.lot.LotService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.NameLot;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.web.rest.AnswerLanguage;
 import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.GoodsFields;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -60,7 +60,7 @@ public class LotsResource {
             long items,
             long unsold,
             @Schema(description = "By pack.attribute") Optional<Map<String, String>> attributes) {
-        static LotAnswer of(DatingLots.LotRow row) {
+        static LotAnswer of(LotService.LotRow row) {
             LotDays days = row.days();
             return new LotAnswer(
                     row.id(),
@@ -96,16 +96,16 @@ public class LotsResource {
             implements GoodsFields {}
 
     @Inject
-    private ImportingAtOnce importing;
+    private DirectImportService directImportService;
 
     @Inject
-    private DatingLots dating;
+    private LotService lotService;
 
     @Inject
-    private RecordingMovements movements;
+    private MovementService movementService;
 
     @Inject
-    private MovementAnswers answers;
+    private MovementResponses movementResponses;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -114,48 +114,51 @@ public class LotsResource {
     public Response all(
             @Parameter(description = "Part of a label, a product's name or a GTIN") @QueryParam("q") @DefaultValue("")
                     String text,
-            @BeanParam Slice slice) {
+            @BeanParam PageParameters slice) {
         return slice.list(
-                DatingLots.ROWS_MAX,
-                offset -> dating.page(new ListQuery(text, "", false, 1, DatingLots.ROWS_MAX, offset))
+                LotService.ROWS_MAX,
+                offset -> lotService
+                        .page(new ListQuery(text, "", false, 1, LotService.ROWS_MAX, offset))
                         .rows(),
                 LotAnswer::of);
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "writeLot", summary = "Store the days and attributes of a lot")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response write(LotRequest request) {
         Map<String, String> values = new HashMap<>(request.packValues());
         request.made().ifPresent(day -> values.put(LotForm.MADE, day));
         request.expires().ifPresent(day -> values.put(LotForm.EXPIRES, day));
         request.bestBefore().ifPresent(day -> values.put(LotForm.BEST_BEFORE, day));
-        return ListAnswer.of(dating.save(new LotForm(request.product(), request.lot(), values)));
+        return ListResponse.of(lotService.save(new LotForm(request.product(), request.lot(), values)));
     }
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.CAPTURE)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "importLots",
             summary = "Import lots from CSV or XLSX",
             description = "The columns are gtin, lot, made, expires, best before, and pack.attribute.")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response take(@BeanParam ColumnParameters columns, byte[] file) {
-        return ListAnswer.of(importing.take(columns.in(LotImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
+        return ListResponse.of(
+                directImportService.take(columns.in(LotImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
     }
 
     @POST
     @Path("assignments")
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "assignLot", summary = "Name the lot of released items")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response assign(LotAssignment request, @BeanParam AnswerLanguage language) {
-        return answers.of(movements.record(new NameLot(request.selection(), request.lot())), request.codes(), language);
+        return movementResponses.of(
+                movementService.record(new NameLot(request.selection(), request.lot())), request.codes(), language);
     }
 }

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.CorrectRecord;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.PackGoods;
@@ -11,18 +11,18 @@ import com.jitrace.app.goods.movement.command.ShipGoods;
 import com.jitrace.app.goods.movement.command.TransferGoods;
 import com.jitrace.app.goods.movement.command.UnpackGoods;
 import com.jitrace.app.goods.outcome.NamedGoods;
-import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.PlaceFields;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.rest.movement.MovementRequest.PackingRequest;
 import com.jitrace.app.web.rest.movement.MovementRequest.ReleaseRequest;
 import com.jitrace.app.web.rest.movement.MovementRequest.ReturnRequest;
@@ -73,30 +73,30 @@ public class MovementsResource {
             List<Long> submissions) {}
 
     @Inject
-    private RecordingMovements movements;
+    private MovementService movementService;
 
     @Inject
-    private MovementAnswers answers;
+    private MovementResponses movementResponses;
 
     @Inject
     private Clock clock;
 
     @Inject
-    private LastPlaces places;
+    private LastPlaceService lastPlaceService;
 
     @POST
     @Path("releases")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "releaseGoods", summary = "Release goods for sale")
     @RequestBody(content = @Content(example = """
             {"batch": "7F3KQ", "first": 0, "last": 99, "lot": "L-224"}
             """))
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response release(ReleaseRequest request, @BeanParam AnswerLanguage language) {
-        movements.requireRightToRelease();
-        return answers.of(
-                movements.record(
+        movementService.requireRightToRelease();
+        return movementResponses.of(
+                movementService.record(
                         new ReleaseGoods(request.selection(), request.lot(), where(request)), request.packValues()),
                 request.codes(),
                 language);
@@ -105,16 +105,16 @@ public class MovementsResource {
     @POST
     @Path("shipments")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "shipGoods", summary = "Ship goods to a partner")
     @RequestBody(content = @Content(example = """
             {"unit": "340123450000000017", "to": "9c41d2a7b3e84f5a8c6d0e1f2a3b4c5d", "advice": {"order": "4500017",
             "despatch": "80012345", "lines": [{"gtin": "09506000134352", "lot": "L-224", "quantity": 24}]}}
             """))
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response ship(ShipmentRequest request, @BeanParam AnswerLanguage language) {
-        return answers.of(
-                movements.record(
+        return movementResponses.of(
+                movementService.record(
                         new ShipGoods(request.selection(), request.to(), where(request))
                                 .with(request.advice().map(AdviceFields::read).orElse(DespatchAdvice.NONE)),
                         request.packValues()),
@@ -124,7 +124,7 @@ public class MovementsResource {
 
     @POST
     @Path("sales")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "sellGoods", summary = "Sell goods", description = """
             The region is required, because consumers see where an item was sold.
 
@@ -135,7 +135,7 @@ public class MovementsResource {
     @RequestBody(content = @Content(example = """
             {"codes": ["7F3KQXSJM1BPHGQSPCDN"], "region": "DE-HH", "city": "Hamburg"}
             """))
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response sell(
             SaleRequest request,
             @BeanParam AnswerLanguage language,
@@ -143,14 +143,14 @@ public class MovementsResource {
             @Context UriInfo address) {
         Selection goods = request.selection();
         PlaceInput where = where(request, request.site())
-                .orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
+                .orElseThrow(() -> RequestValidation.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
         long now = clock.millis();
-        Optional<Long> at = request.at().map(time -> Requests.time(time, "at", now));
-        return answers.of(
-                movements.sell(
+        Optional<Long> at = request.at().map(time -> RequestValidation.time(time, "at", now));
+        return movementResponses.of(
+                movementService.sell(
                         new SellGoods(goods, where, at),
                         request.packValues(),
-                        Answers.keyed(http, address, language.chosen())),
+                        RestResponses.keyed(http, address, language.chosen())),
                 request.codes(),
                 language);
     }
@@ -158,34 +158,34 @@ public class MovementsResource {
     @POST
     @Path("transfers")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "transferGoods", summary = "Move goods to another own site")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response transfer(MovementRequest.TransferRequest request, @BeanParam AnswerLanguage language) {
         Selection goods = request.selection();
         PlaceInput to = where(request, request.site())
-                .orElseThrow(() -> Requests.refuse("PLACE", "A transfer needs \"site\" or \"region\"."));
-        return answers.of(movements.record(new TransferGoods(goods, to)), request.codes(), language);
+                .orElseThrow(() -> RequestValidation.refuse("PLACE", "A transfer needs \"site\" or \"region\"."));
+        return movementResponses.of(movementService.record(new TransferGoods(goods, to)), request.codes(), language);
     }
 
     @POST
     @Path("returns")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "returnGoods", summary = "Take back a sale")
     @RequestBody(content = @Content(example = """
             {"codes": ["7F3KQXSJM1BPHGQSPCDN"], "region": "DE-HH"}
             """))
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response takeBack(ReturnRequest request, @BeanParam AnswerLanguage language) {
-        return answers.of(
-                movements.record(new ReturnGoods(request.selection(), where(request)), request.packValues()),
+        return movementResponses.of(
+                movementService.record(new ReturnGoods(request.selection(), where(request)), request.packValues()),
                 request.codes(),
                 language);
     }
 
     @POST
     @Path("packings")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "packGoods", summary = "Pack goods into a case or pallet")
     @RequestBody(content = @Content(example = """
             {"batch": "7F3KQ", "first": 0, "last": 23, "sscc": "340123450000000017"}
@@ -193,59 +193,61 @@ public class MovementsResource {
     @APIResponseSchema(value = PackingAnswer.class, responseCode = "202")
     public Response pack(PackingRequest request, @BeanParam AnswerLanguage language) {
         return packed(
-                movements.record(new PackGoods(request.selection(), request.into(), request.sscc(), where(request))),
+                movementService.record(
+                        new PackGoods(request.selection(), request.into(), request.sscc(), where(request))),
                 request,
                 language);
     }
 
     @POST
     @Path("unpackings")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "unpackGoods", summary = "Take goods out of a case or pallet")
     @APIResponseSchema(value = PackingAnswer.class, responseCode = "202")
     public Response unpack(UnpackingRequest request, @BeanParam AnswerLanguage language) {
         return packed(
-                movements.record(new UnpackGoods(request.selection(), request.from(), where(request))),
+                movementService.record(new UnpackGoods(request.selection(), request.from(), where(request))),
                 request,
                 language);
     }
 
     @POST
     @Path("corrections")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "correctRecord", summary = "Take back a recorded movement")
-    @APIResponseSchema(value = CorrectionAnswer.class, responseCode = "202")
+    @APIResponseSchema(value = CorrectionResponse.class, responseCode = "202")
     public Response correct(CorrectionRequest request, @BeanParam AnswerLanguage language) {
-        Recorded outcome = movements.record(new CorrectRecord(request.submission(), where(request)));
-        if (outcome instanceof Recorded.Waiting waiting) {
+        RecordingResult outcome = movementService.record(new CorrectRecord(request.submission(), where(request)));
+        if (outcome instanceof RecordingResult.Waiting waiting) {
             List<String> leftOut =
                     waiting.leftOut().stream().map(NamedGoods::toString).toList();
-            return Answers.accepted(
-                    new CorrectionAnswer(waiting.outboxIds(), waiting.items(), leftOut),
+            return RestResponses.accepted(
+                    new CorrectionResponse(waiting.outboxIds(), waiting.items(), leftOut),
                     waiting.outboxIds().getFirst());
         }
-        return answers.of(outcome, Optional.empty(), language);
+        return movementResponses.of(outcome, Optional.empty(), language);
     }
 
     /** The place that the request names, or else that of the caller's site. */
     private Optional<PlaceInput> where(PlaceFields request) {
-        return request.where().or(places::ofOwnSite);
+        return request.where().or(lastPlaceService::ofOwnSite);
     }
 
     private Optional<PlaceInput> where(PlaceFields request, Optional<String> site) {
-        return site.map(named -> places.ofSite(named)
-                        .orElseThrow(
-                                () -> Requests.refuse("PLACE", "The field \"site\" names none of your open sites.")))
+        return site.map(named -> lastPlaceService
+                        .ofSite(named)
+                        .orElseThrow(() ->
+                                RequestValidation.refuse("PLACE", "The field \"site\" names none of your open sites.")))
                 .or(() -> where(request));
     }
 
-    private Response packed(Recorded outcome, MovementRequest request, AnswerLanguage language) {
-        if (outcome instanceof Recorded.Waiting waiting) {
+    private Response packed(RecordingResult outcome, MovementRequest request, AnswerLanguage language) {
+        if (outcome instanceof RecordingResult.Waiting waiting) {
             long submission = waiting.outboxIds().getFirst();
-            return Answers.accepted(
+            return RestResponses.accepted(
                     new PackingAnswer(waiting.unit().orElseThrow().id(), waiting.items(), List.of(submission)),
                     submission);
         }
-        return answers.of(outcome, request.codes(), language);
+        return movementResponses.of(outcome, request.codes(), language);
     }
 }

@@ -1,20 +1,20 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.ForPartner;
 import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.command.ShipGoods;
-import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.rest.movement.MovementRequest.PartnerSaleRequest;
 import com.jitrace.app.web.rest.movement.MovementRequest.ReturnRequest;
 import com.jitrace.app.web.rest.movement.MovementRequest.ShipmentRequest;
@@ -41,20 +41,20 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class PartnerMovementsResource {
     @Inject
-    private RecordingMovements movements;
+    private MovementService movementService;
 
     @Inject
-    private MovementAnswers answers;
+    private MovementResponses movementResponses;
 
     @Inject
     private Clock clock;
 
     @Inject
-    private LastPlaces places;
+    private LastPlaceService lastPlaceService;
 
     @POST
     @Path("partner-returns")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "returnFromPartner",
             summary = "Take goods back from a partner that records nothing",
@@ -66,10 +66,10 @@ public class PartnerMovementsResource {
             - Nothing can be taken off a pallet in transit, so such a case is taken back and packed anew under its \
             old number. It stays in the pallet's list as an empty case.\
             """)
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response takeBack(ReturnRequest request, @BeanParam AnswerLanguage language) {
         return record(
-                new ReceiveGoods(request.selection(), request.where().or(places::ofOwnSite)),
+                new ReceiveGoods(request.selection(), request.where().or(lastPlaceService::ofOwnSite)),
                 request,
                 request.packValues(),
                 language);
@@ -77,9 +77,9 @@ public class PartnerMovementsResource {
 
     @POST
     @Path("partner-transfers")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "transferFromPartner", summary = "Hand such a partner's goods on to another")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response transfer(ShipmentRequest request, @BeanParam AnswerLanguage language) {
         ShipGoods shipment = new ShipGoods(request.selection(), request.to(), request.where())
                 .with(request.advice().map(AdviceFields::read).orElse(DespatchAdvice.NONE));
@@ -88,18 +88,18 @@ public class PartnerMovementsResource {
 
     @POST
     @Path("partner-sales")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "reportPartnerSale", summary = "Record a sale that such a partner has reported")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response sell(PartnerSaleRequest request, @BeanParam AnswerLanguage language) {
         PlaceInput where = request.where()
-                .orElseThrow(() -> Requests.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
-        Optional<Long> at = request.at().map(time -> Requests.time(time, "at", clock.millis()));
+                .orElseThrow(() -> RequestValidation.refuse("PLACE", "A sale needs \"region\", for example DE-HH."));
+        Optional<Long> at = request.at().map(time -> RequestValidation.time(time, "at", clock.millis()));
         return record(new SellGoods(request.selection(), where, at), request, request.packValues(), language);
     }
 
     private Response record(
             MovementCommand step, MovementRequest request, Map<String, String> values, AnswerLanguage language) {
-        return answers.of(movements.record(new ForPartner(step), values), request.codes(), language);
+        return movementResponses.of(movementService.record(new ForPartner(step), values), request.codes(), language);
     }
 }

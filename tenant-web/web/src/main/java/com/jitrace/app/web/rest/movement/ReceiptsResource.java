@@ -1,18 +1,18 @@
 package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.delivery.DeliveryComparison;
-import com.jitrace.app.goods.delivery.ReceivingGoods;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.goods.delivery.DeliveryReceiptService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReceiveGoods;
-import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.FindingAnswer;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.FindingResponse;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.movement.MovementRequest.ReceiptRequest;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -45,7 +45,7 @@ public class ReceiptsResource {
             @Schema(description = "With count: how many pieces were reported to the sender")
             Optional<Integer> reported,
 
-            Optional<List<FindingAnswer>> findings) {}
+            Optional<List<FindingResponse>> findings) {}
 
     public record DeliveryCount(
             @Schema(description = "The scanned codes and SSCCs")
@@ -65,20 +65,20 @@ public class ReceiptsResource {
     public record DeliveryDifference(DeliveryComparison.Kind kind, String subject, int items) {}
 
     @Inject
-    private RecordingMovements movements;
+    private MovementService movementService;
 
     @Inject
-    private ReceivingGoods receiving;
+    private DeliveryReceiptService deliveryReceiptService;
 
     @Inject
-    private MovementAnswers answers;
+    private MovementResponses movementResponses;
 
     @Inject
-    private LastPlaces places;
+    private LastPlaceService lastPlaceService;
 
     @POST
     @Path("receipts")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "receiveGoods", summary = "Receive goods", description = """
             With `"count":true`, the codes are a count of the delivery, and `despatch` names its despatch. Items in \
             `damaged` and `missing` are reported to the sender. A case or pallet is received as a whole, and its \
@@ -94,56 +94,57 @@ public class ReceiptsResource {
             content = @Content(schema = @Schema(implementation = ReceiptAnswer.class)))
     public Response receive(ReceiptRequest request, @BeanParam AnswerLanguage language) {
         if (request.count().isEmpty()) {
-            return switch (movements.record(
-                    new ReceiveGoods(request.selection(), request.where().or(places::ofOwnSite)),
+            return switch (movementService.record(
+                    new ReceiveGoods(request.selection(), request.where().or(lastPlaceService::ofOwnSite)),
                     request.packValues())) {
-                case Recorded.Waiting waiting ->
+                case RecordingResult.Waiting waiting ->
                     received(new ReceiptAnswer(
                             waiting.outboxIds(),
                             waiting.items(),
                             Optional.empty(),
-                            FindingAnswer.of(waiting, language.chosen())));
-                case Recorded.NotRecorded refused -> answers.of(refused, request.codes(), language);
+                            FindingResponse.of(waiting, language.chosen())));
+                case RecordingResult.NotRecorded refused -> movementResponses.of(refused, request.codes(), language);
             };
         }
         if (!request.packValues().isEmpty()) {
-            throw Requests.wrongForm("attributes", "left out in a counted receipt");
+            throw RequestValidation.wrongForm("attributes", "left out in a counted receipt");
         }
-        ReceivingGoods.Count count = new ReceivingGoods.Count(
-                Requests.texts(request.codes(), "codes"),
+        DeliveryReceiptService.Count count = new DeliveryReceiptService.Count(
+                RequestValidation.texts(request.codes(), "codes"),
                 request.damaged().orElse(List.of()),
                 request.missing().orElse(List.of()),
                 request.observe().orElse(false),
                 request.despatch().orElse(""));
-        return switch (receiving.receive(count, request.where().or(places::ofOwnSiteForAnyBrand))) {
-            case ReceivingGoods.Received received ->
+        return switch (deliveryReceiptService.receive(
+                count, request.where().or(lastPlaceService::ofOwnSiteForAnyBrand))) {
+            case DeliveryReceiptService.Received received ->
                 received(new ReceiptAnswer(
                         received.outboxIds(), received.items(), Optional.of(received.reported()), Optional.empty()));
-            case ReceivingGoods.NotReceived refused ->
-                answers.of(new Recorded.NotRecorded(refused.refusals()), request.codes(), language);
+            case DeliveryReceiptService.NotReceived refused ->
+                movementResponses.of(new RecordingResult.NotRecorded(refused.refusals()), request.codes(), language);
         };
     }
 
     private static Response received(ReceiptAnswer answer) {
         return answer.submissions().isEmpty()
                 ? Response.ok(answer).build()
-                : Answers.accepted(answer, answer.submissions().getFirst());
+                : RestResponses.accepted(answer, answer.submissions().getFirst());
     }
 
     @POST
     @Path("receipts/comparisons")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "compareDelivery",
             summary = "Compare a delivery with what was shipped",
             description = "Records nothing.")
     public DeliveryDifferences compare(DeliveryCount request) {
-        DeliveryComparison comparison = receiving
+        DeliveryComparison comparison = deliveryReceiptService
                 .compare(
                         request.codes(),
                         request.damaged().orElse(List.of()),
                         request.despatch().orElse(""))
-                .orElseThrow(() -> Requests.wrongForm("despatch", "the number or id of one despatch to you"));
+                .orElseThrow(() -> RequestValidation.wrongForm("despatch", "the number or id of one despatch to you"));
         return new DeliveryDifferences(
                 comparison.count(),
                 comparison.differences().stream()

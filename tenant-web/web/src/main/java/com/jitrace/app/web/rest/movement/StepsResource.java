@@ -1,16 +1,16 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.extension.OfferingSteps;
-import com.jitrace.app.goods.movement.RecordingMovements;
+import com.jitrace.app.extension.PackStepService;
+import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.RecordStep;
-import com.jitrace.app.goods.recording.LastPlaces;
+import com.jitrace.app.goods.recording.LastPlaceService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.FieldAnswer;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.FieldResponse;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -40,38 +40,38 @@ public class StepsResource {
             String step,
 
             @Schema(description = "Of a pack's own step") Optional<String> label,
-            List<FieldAnswer> fields) {
-        static List<OfferedStepAnswer> all(OfferingSteps offering, Language language) {
-            return offering.all().stream()
+            List<FieldResponse> fields) {
+        static List<OfferedStepAnswer> all(PackStepService packStepService, Language language) {
+            return packStepService.all().stream()
                     .map(step -> new OfferedStepAnswer(
                             step.name(),
                             step.label().map(label -> label.in(language)),
-                            FieldAnswer.of(step.fields(), language)))
+                            FieldResponse.of(step.fields(), language)))
                     .toList();
         }
     }
 
     @Inject
-    private OfferingSteps offering;
+    private PackStepService packStepService;
 
     @Inject
-    private RecordingMovements movements;
+    private MovementService movementService;
 
     @Inject
-    private MovementAnswers answers;
+    private MovementResponses movementResponses;
 
     @Inject
-    private LastPlaces places;
+    private LastPlaceService lastPlaceService;
 
     @GET
     @Operation(operationId = "listPackSteps", summary = "List the steps and fields of packs")
     public List<OfferedStepAnswer> all(@BeanParam AnswerLanguage language) {
-        return OfferedStepAnswer.all(offering, language.chosen());
+        return OfferedStepAnswer.all(packStepService, language.chosen());
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "recordPackStep", summary = "Record a business step of a pack", description = """
             A partner of several brands with own steps is offered each under a name like `x@1f0c9a2e.test`, which \
             works only for that brand's goods. The plain name always means the step of the goods' brand.\
@@ -79,14 +79,14 @@ public class StepsResource {
     @RequestBody(content = @Content(example = """
             {"codes": ["7F3KQXSJM1BPHGQSPCDN"], "step": "food.measure", "attributes": {"food.temperature": "4.5"}}
             """))
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response record(MovementRequest.BusinessStepRequest request, @BeanParam AnswerLanguage language) {
-        return answers.of(
-                movements.record(
+        return movementResponses.of(
+                movementService.record(
                         new RecordStep(
                                 request.selection(),
                                 request.step(),
-                                request.where().or(places::ofOwnSite)),
+                                request.where().or(lastPlaceService::ofOwnSite)),
                         request.packValues()),
                 request.codes(),
                 language);

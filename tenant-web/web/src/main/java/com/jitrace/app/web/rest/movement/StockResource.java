@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.goods.custody.GoodsAtHand;
-import com.jitrace.app.goods.delivery.ReceivingGoods;
+import com.jitrace.app.goods.custody.HeldGoodsService;
+import com.jitrace.app.goods.delivery.DeliveryReceiptService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -63,10 +63,10 @@ public class StockResource {
             @Schema(description = "Milliseconds since 1970") long time) {}
 
     @Inject
-    private GoodsAtHand goods;
+    private HeldGoodsService heldGoodsService;
 
     @Inject
-    private ReceivingGoods receiving;
+    private DeliveryReceiptService deliveryReceiptService;
 
     @GET
     @Path("stock")
@@ -75,12 +75,12 @@ public class StockResource {
             summary = "List goods in stock, incoming and under way",
             description = "Each list has up to 500 rows. For filters, see /goods.")
     @APIResponseSchema(value = Stock.class, responseCode = "200")
-    public Response stock(@BeanParam Slice slice) {
-        int rowsMax = GoodsAtHand.ROWS_MAX;
+    public Response stock(@BeanParam PageParameters slice) {
+        int rowsMax = HeldGoodsService.ROWS_MAX;
         Stock all = new Stock(
-                ItemRange.of(slice.read(rowsMax, goods::stock)),
-                ItemRange.of(slice.read(rowsMax, goods::incoming)),
-                slice.read(rowsMax, goods::underWay).stream()
+                ItemRange.of(slice.read(rowsMax, heldGoodsService::stock)),
+                ItemRange.of(slice.read(rowsMax, heldGoodsService::incoming)),
+                slice.read(rowsMax, heldGoodsService::underWay).stream()
                         .map(ItemRange::underWay)
                         .toList());
         int longest = Math.max(
@@ -93,7 +93,7 @@ public class StockResource {
     @Path("units/{id}")
     @Operation(operationId = "getUnit", summary = "Get a case or pallet")
     public UnitAnswer unit(@Parameter(description = "Its id or SSCC") @PathParam("id") String id) {
-        GoodsAtHand.UnitView view = goods.unit(id).orElseThrow(Requests::notFound);
+        HeldGoodsService.UnitView view = heldGoodsService.unit(id).orElseThrow(RequestValidation::notFound);
         return new UnitAnswer(
                 view.unit().id(),
                 view.sscc(),
@@ -118,10 +118,10 @@ public class StockResource {
     @Path("receipts/discrepancies")
     @Operation(operationId = "listDiscrepancies", summary = "List differences found in deliveries")
     @APIResponseSchema(value = StoredDiscrepancy[].class, responseCode = "200")
-    public Response discrepancies(@BeanParam Slice slice) {
+    public Response discrepancies(@BeanParam PageParameters slice) {
         return slice.list(
-                ReceivingGoods.DISCREPANCIES_MAX,
-                receiving::discrepancies,
+                DeliveryReceiptService.DISCREPANCIES_MAX,
+                deliveryReceiptService::discrepancies,
                 one -> new StoredDiscrepancy(one.kind(), one.subject(), one.items(), one.decided(), one.createdAt()));
     }
 }

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.movement;
 
-import com.jitrace.app.extension.OfferingSteps;
+import com.jitrace.app.extension.PackStepService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.partner.Partners;
+import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -60,10 +60,10 @@ public class WorkResource {
     private CurrentUser user;
 
     @Inject
-    private Partners partners;
+    private PartnerLookup partnerLookup;
 
     @Inject
-    private OfferingSteps steps;
+    private PackStepService packStepService;
 
     @GET
     @Operation(operationId = "getWorkplace", summary = "Get the caller, and to whom it can ship")
@@ -76,7 +76,7 @@ public class WorkResource {
         SignedIn who = user.required();
         Optional<Boolean> ofBrand =
                 Optional.of(true).filter(any -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER));
-        List<Receiver> receivers = partners.addressees(who.organisation()).stream()
+        List<Receiver> receivers = partnerLookup.addressees(who.organisation()).stream()
                 .map(one -> new Receiver(
                         one.party(), one.name(), Optional.of(one.number()).filter(number -> !number.isEmpty())))
                 .toList();
@@ -87,7 +87,7 @@ public class WorkResource {
                 who.displayName(),
                 who.organisationName(),
                 version.equals(known) ? List.of() : receivers,
-                Answers.unlessEmpty(StepsResource.OfferedStepAnswer.all(steps, language.chosen())),
+                RestResponses.unlessEmpty(StepsResource.OfferedStepAnswer.all(packStepService, language.chosen())),
                 ofBrand,
                 ofBrand,
                 Optional.of(version));

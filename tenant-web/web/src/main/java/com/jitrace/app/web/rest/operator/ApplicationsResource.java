@@ -1,18 +1,18 @@
 package com.jitrace.app.web.rest.operator;
 
-import com.jitrace.app.governance.Admission;
-import com.jitrace.app.governance.Application;
-import com.jitrace.app.governance.Applying;
+import com.jitrace.app.governance.AdmissionService;
+import com.jitrace.app.governance.ApplicantStatusService;
+import com.jitrace.app.governance.ApplicationDecisionService;
+import com.jitrace.app.governance.BrandApplication;
+import com.jitrace.app.governance.BrandApplicationService;
 import com.jitrace.app.governance.BrandRequest;
-import com.jitrace.app.governance.FollowingApplication;
-import com.jitrace.app.governance.JudgingApplications;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.MailFields;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -89,7 +89,7 @@ public class ApplicationsResource {
 
     public record ApplicationProgress(
             String reference,
-            FollowingApplication.Stage stage,
+            ApplicantStatusService.Stage stage,
 
             @Schema(description = "How many operators have signed the admission")
             int signed,
@@ -111,7 +111,7 @@ public class ApplicationsResource {
             @Schema(description = "How many codes the brand asks for")
             long codes,
 
-            Application.State state,
+            BrandApplication.State state,
 
             @Schema(description = "How the domain was validated, or empty")
             String provedBy,
@@ -119,7 +119,7 @@ public class ApplicationsResource {
             @Schema(description = "When the domain was validated, in milliseconds since 1970, or 0")
             long provedAt) {
 
-        static ApplicationAnswer of(Application one) {
+        static ApplicationAnswer of(BrandApplication one) {
             return new ApplicationAnswer(
                     one.id(),
                     one.reference(),
@@ -149,13 +149,13 @@ public class ApplicationsResource {
             Optional<Boolean> licenceSeen) {}
 
     @Inject
-    private Applying applying;
+    private BrandApplicationService brandApplicationService;
 
     @Inject
-    private FollowingApplication following;
+    private ApplicantStatusService applicantStatusService;
 
     @Inject
-    private JudgingApplications judging;
+    private ApplicationDecisionService applicationDecisionService;
 
     @Inject
     private AnonymousRateLimits rateLimits;
@@ -176,7 +176,7 @@ public class ApplicationsResource {
             throw new WebApplicationException(RestProblems.response(new Problem(
                     TOO_MANY, "TOO_MANY", "Too many applications", "Wait " + wait + " seconds, then try again.")));
         }
-        Applying.Outcome outcome = applying.apply(
+        BrandApplicationService.Outcome outcome = brandApplicationService.apply(
                 new BrandRequest(
                         request.legalName(),
                         request.registrationNumber().orElse(""),
@@ -187,15 +187,15 @@ public class ApplicationsResource {
                         request.login(),
                         request.codes()),
                 request.recipient());
-        if (outcome instanceof Applying.NotApplied not) {
-            return Answers.refused(
+        if (outcome instanceof BrandApplicationService.NotApplied not) {
+            return RestResponses.refused(
                     "NOT_APPLIED",
                     "Nothing was taken",
                     not.codes().stream()
-                            .map(code -> Answers.Fault.of("application", code))
+                            .map(code -> RestResponses.Fault.of("application", code))
                             .toList());
         }
-        Applying.Applied applied = (Applying.Applied) outcome;
+        BrandApplicationService.Applied applied = (BrandApplicationService.Applied) outcome;
         return Response.status(Response.Status.CREATED)
                 .entity(new ApplicationReceipt(
                         applied.reference(),
@@ -209,7 +209,8 @@ public class ApplicationsResource {
     @Path("keys/{key}")
     @Operation(operationId = "followApplication", summary = "Get the progress of one's own application")
     public ApplicationProgress follow(@PathParam("key") String key) {
-        FollowingApplication.Standing standing = following.look(key).orElseThrow(Requests::notFound);
+        ApplicantStatusService.Standing standing =
+                applicantStatusService.look(key).orElseThrow(RequestValidation::notFound);
         return new ApplicationProgress(
                 standing.application().reference(), standing.stage(), standing.signed(), standing.needed());
     }
@@ -218,8 +219,8 @@ public class ApplicationsResource {
     @Allowed(Role.OPERATOR)
     @Operation(operationId = "listApplications", summary = "List brands' applications")
     @APIResponseSchema(value = ApplicationAnswer[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
-        return slice.list(JudgingApplications.ROWS_MAX, judging::all, ApplicationAnswer::of);
+    public Response all(@BeanParam PageParameters slice) {
+        return slice.list(ApplicationDecisionService.ROWS_MAX, applicationDecisionService::all, ApplicationAnswer::of);
     }
 
     @POST
@@ -227,7 +228,7 @@ public class ApplicationsResource {
     @Allowed(Role.OPERATOR)
     @Operation(operationId = "checkApplicationDomain", summary = "Look for the domain's token now")
     public ApplicationAnswer check(@PathParam("id") String id) {
-        return ApplicationAnswer.of(judging.check(id).orElseThrow(Requests::notFound));
+        return ApplicationAnswer.of(applicationDecisionService.check(id).orElseThrow(RequestValidation::notFound));
     }
 
     @POST
@@ -235,11 +236,11 @@ public class ApplicationsResource {
     @Consumes("application/json")
     @Allowed(Role.OPERATOR)
     @Operation(operationId = "proposeBrand", summary = "Propose to admit a brand")
-    @APIResponseSchema(value = ProposalAnswer.class, responseCode = "202")
+    @APIResponseSchema(value = ProposalResponse.class, responseCode = "202")
     public Response propose(@PathParam("id") String id, BrandAdmission request) {
-        return ProposalsResource.answer(judging.propose(
+        return ProposalsResource.answer(applicationDecisionService.propose(
                 id,
-                new Admission.Grant(request.codes(), request.until()),
+                new AdmissionService.Grant(request.codes(), request.until()),
                 request.licenceSeen().orElse(false)));
     }
 
@@ -248,8 +249,8 @@ public class ApplicationsResource {
     @Allowed(Role.OPERATOR)
     @Operation(operationId = "declineApplication", summary = "Decline an application")
     public void decline(@PathParam("id") String id) {
-        if (!judging.decline(id)) {
-            throw Requests.notFound();
+        if (!applicationDecisionService.decline(id)) {
+            throw RequestValidation.notFound();
         }
     }
 }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.operator;
 
-import com.jitrace.app.governance.Admission;
+import com.jitrace.app.governance.AdmissionService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Organisation;
-import com.jitrace.app.organisation.tenancy.Organisations;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.Max;
@@ -54,15 +54,15 @@ public class OperatorResource {
             String partner) {}
 
     @Inject
-    private Organisations organisations;
+    private OrganisationDirectory organisationDirectory;
 
     @Inject
-    private Admission admission;
+    private AdmissionService admissionService;
 
     @GET
     @Operation(operationId = "listOrganisations", summary = "List organisations")
     public List<OrganisationAnswer> all() {
-        return organisations.all().stream()
+        return organisationDirectory.all().stream()
                 .map(one -> new OrganisationAnswer(one.id().value(), one.kind(), one.name(), one.domain()))
                 .toList();
     }
@@ -71,31 +71,32 @@ public class OperatorResource {
     @Path("{id}/licences")
     @Consumes("application/json")
     @Operation(operationId = "proposeLicence", summary = "Propose another licence for a brand")
-    @APIResponseSchema(value = ProposalAnswer.class, responseCode = "202")
+    @APIResponseSchema(value = ProposalResponse.class, responseCode = "202")
     public Response grant(@PathParam("id") String id, LicenceRequest request) {
         Organisation brand = known(id, Organisation.Kind.BRAND);
-        return ProposalsResource.answer(
-                admission.grantLicence(brand.id(), new Admission.Grant(request.codes(), request.until())));
+        return ProposalsResource.answer(admissionService.grantLicence(
+                brand.id(), new AdmissionService.Grant(request.codes(), request.until())));
     }
 
     @POST
     @Path("{id}/partners")
     @Consumes("application/json")
     @Operation(operationId = "proposePartner", summary = "Propose to admit a partner for a brand")
-    @APIResponseSchema(value = ProposalAnswer.class, responseCode = "202")
+    @APIResponseSchema(value = ProposalResponse.class, responseCode = "202")
     public Response admit(@PathParam("id") String id, PartnerAdmission request) {
         Organisation brand = known(id, Organisation.Kind.BRAND);
         Organisation partner = known(request.partner(), Organisation.Kind.PARTNER, Organisation.Kind.BRAND);
-        return admission
+        return admissionService
                 .admitPartner(brand.id(), partner.id())
                 .map(ProposalsResource::answer)
-                .orElseThrow(() -> Requests.refuse("ADMITTED", "This partner is admitted for the brand already."));
+                .orElseThrow(
+                        () -> RequestValidation.refuse("ADMITTED", "This partner is admitted for the brand already."));
     }
 
     private Organisation known(String id, Organisation.Kind... kinds) {
-        return organisations
-                .find(Requests.organisation(id))
+        return organisationDirectory
+                .find(RequestValidation.organisation(id))
                 .filter(organisation -> List.of(kinds).contains(organisation.kind()))
-                .orElseThrow(Requests::notFound);
+                .orElseThrow(RequestValidation::notFound);
     }
 }

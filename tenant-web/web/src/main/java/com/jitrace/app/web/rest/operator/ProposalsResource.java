@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.operator;
 
-import com.jitrace.app.governance.Proposals;
+import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.HasAlternatives;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.SentFields;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -46,60 +46,61 @@ public class ProposalsResource {
     }
 
     @Inject
-    private Proposals proposals;
+    private ProposalService proposalService;
 
     @Inject
     private HttpServletRequest http;
 
     @GET
     @Operation(operationId = "listProposals", summary = "List proposals")
-    public List<ProposalAnswer> all() {
-        return proposals.all().stream().map(ProposalAnswer::of).toList();
+    public List<ProposalResponse> all() {
+        return proposalService.all().stream().map(ProposalResponse::of).toList();
     }
 
     @GET
     @Path("{id}")
     @Operation(operationId = "getProposal", summary = "Get a proposal with the text to be signed")
-    public ProposalAnswer one(@PathParam("id") String id) {
-        return ProposalAnswer.withText(
-                proposals.find(id).orElseThrow(Requests::notFound),
-                proposals.toSign(id).orElseThrow(Requests::notFound));
+    public ProposalResponse one(@PathParam("id") String id) {
+        return ProposalResponse.withText(
+                proposalService.find(id).orElseThrow(RequestValidation::notFound),
+                proposalService.toSign(id).orElseThrow(RequestValidation::notFound));
     }
 
     @POST
     @Path("{id}/approvals")
     @Consumes("application/json")
     @Operation(operationId = "signProposal", summary = "Sign a proposal")
-    @APIResponseSchema(value = ProposalAnswer.class, responseCode = "202")
+    @APIResponseSchema(value = ProposalResponse.class, responseCode = "202")
     public Response approve(@PathParam("id") String id, ProposalSignatures request) {
         // a client whose offline signatures came out as null did not ask for the server's key
         if (request.signatures().isEmpty() && !SentFields.of(http).nulls().contains("signatures")) {
-            return answer(proposals.approve(id));
+            return answer(proposalService.approve(id));
         }
-        return answer(proposals.approveOffline(
+        return answer(proposalService.approveOffline(
                 id,
-                Requests.text(request.operator(), "operator"),
-                String.join("\n", Requests.texts(request.signatures(), "signatures"))));
+                RequestValidation.text(request.operator(), "operator"),
+                String.join("\n", RequestValidation.texts(request.signatures(), "signatures"))));
     }
 
     @POST
     @Path("{id}/declines")
     @Operation(operationId = "declineProposal", summary = "Decline a proposal")
-    @APIResponseSchema(value = ProposalAnswer.class, responseCode = "202")
+    @APIResponseSchema(value = ProposalResponse.class, responseCode = "202")
     public Response decline(@PathParam("id") String id) {
-        return answer(proposals.decline(id));
+        return answer(proposalService.decline(id));
     }
 
     /** 202 with the state of the proposal, and with its submission once it is sent. */
-    public static Response answer(Proposals.Outcome outcome) {
-        if (outcome instanceof Proposals.NotTaken not) {
+    public static Response answer(ProposalService.Outcome outcome) {
+        if (outcome instanceof ProposalService.NotTaken not) {
             if (not.code().endsWith(".unknown")) {
-                throw Requests.notFound();
+                throw RequestValidation.notFound();
             }
-            return Answers.refused("NOT_TAKEN", "Nothing changed", List.of(Answers.Fault.of("proposal", not.code())));
+            return RestResponses.refused(
+                    "NOT_TAKEN", "Nothing changed", List.of(RestResponses.Fault.of("proposal", not.code())));
         }
-        Proposals.Stands stands = (Proposals.Stands) outcome;
-        return Response.accepted(ProposalAnswer.of(stands))
+        ProposalService.Stands stands = (ProposalService.Stands) outcome;
+        return Response.accepted(ProposalResponse.of(stands))
                 .location(URI.create("/api/v1/proposals/" + stands.proposal().id()))
                 .build();
     }

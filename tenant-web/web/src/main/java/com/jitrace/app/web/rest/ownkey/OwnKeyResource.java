@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.ownkey;
 
-import com.jitrace.app.governance.ownkey.ChangingOwnKey;
+import com.jitrace.app.governance.ownkey.OwnKeyService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.chain.entry.OwnKey;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -36,8 +36,8 @@ public class OwnKeyResource {
                     description =
                             "Its signature in base64 over jitrace/v1/possession, a line feed and the brand's party")
             String proof) {
-        ChangingOwnKey.OfferedKey offered() {
-            return new ChangingOwnKey.OfferedKey(publicKey, proof);
+        OwnKeyService.OfferedKey offered() {
+            return new OwnKeyService.OfferedKey(publicKey, proof);
         }
     }
 
@@ -58,13 +58,13 @@ public class OwnKeyResource {
             Optional<Long> lapsedAt) {}
 
     @Inject
-    private ChangingOwnKey changing;
+    private OwnKeyService ownKeyService;
 
     @GET
     @Operation(operationId = "readOwnKey", summary = "Read the brand's own key")
     public OwnKeyAnswer read() {
-        OwnKey key = changing.current();
-        return new OwnKeyAnswer(changing.brandParty(), key.pub(), key.lapses(), key.next(), key.lapsed());
+        OwnKey key = ownKeyService.current();
+        return new OwnKeyAnswer(ownKeyService.brandParty(), key.pub(), key.lapses(), key.next(), key.lapsed());
     }
 
     @POST
@@ -73,39 +73,39 @@ public class OwnKeyResource {
             The proof is the key's signature over `jitrace/v1/possession`, a line feed, and `brand` from `GET \
             /own-key`. Key and proof are base64.\
             """)
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response set(OwnKeyRequest request) {
-        return answer(changing.use(request.offered()));
+        return answer(ownKeyService.use(request.offered()));
     }
 
     @DELETE
     @Operation(operationId = "giveUpOwnKey", summary = "Ask to give up the key")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response giveUp() {
-        return answer(changing.giveUp());
+        return answer(ownKeyService.giveUp());
     }
 
     @POST
     @Path("loss")
     @Consumes("application/json")
     @Operation(operationId = "reportOwnKeyLost", summary = "Report the key lost")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response reportLost(LostKeyRequest request) {
-        return answer(changing.reportLost(request.next().map(OwnKeyRequest::offered)));
+        return answer(ownKeyService.reportLost(request.next().map(OwnKeyRequest::offered)));
     }
 
     @DELETE
     @Path("loss")
     @Operation(operationId = "vetoOwnKeyLoss", summary = "Ask to keep a key reported lost")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response veto() {
-        return answer(changing.veto());
+        return answer(ownKeyService.veto());
     }
 
-    private static Response answer(ChangingOwnKey.Outcome outcome) {
+    private static Response answer(OwnKeyService.Outcome outcome) {
         return switch (outcome) {
-            case ChangingOwnKey.Accepted accepted -> Answers.waiting(accepted.submission());
-            case ChangingOwnKey.NotChanged not -> ListAnswer.refused(List.of(not.fault()));
+            case OwnKeyService.Accepted accepted -> RestResponses.waiting(accepted.submission());
+            case OwnKeyService.NotChanged not -> ListResponse.refused(List.of(not.fault()));
         };
     }
 }

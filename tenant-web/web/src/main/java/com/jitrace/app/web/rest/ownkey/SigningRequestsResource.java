@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.ownkey;
 
-import com.jitrace.app.governance.ownkey.CountersigningDecisions;
+import com.jitrace.app.governance.ownkey.CountersignatureService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -50,16 +50,16 @@ public class SigningRequestsResource {
             @Schema(description = "Ed25519, in base64") String signature) {}
 
     @Inject
-    private CountersigningDecisions countersigning;
+    private CountersignatureService countersignatureService;
 
     @GET
     @Operation(
             operationId = "listSigningRequests",
             summary = "List what waits for the key",
             description =
-                    "A change of the key, then the oldest; up to " + CountersigningDecisions.LISTED_REQUESTS_MAX + ".")
+                    "A change of the key, then the oldest; up to " + CountersignatureService.LISTED_REQUESTS_MAX + ".")
     public List<SigningRequestAnswer> waiting() {
-        return countersigning.waiting().stream()
+        return countersignatureService.waiting().stream()
                 .map(one -> new SigningRequestAnswer(
                         one.submission(), one.subject(), one.createdAt(), one.notAfter(), one.message()))
                 .toList();
@@ -68,34 +68,34 @@ public class SigningRequestsResource {
     @POST
     @Path("{id}/signature")
     @Consumes("application/json")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "signRequest", summary = "Send the key's signature", description = """
             Sign the UTF-8 bytes of the request's `message`, after comparing it with your own records. Its \
             submission is `WAITING` until then. A declined one is `REFUSED` with the reason `DECLINED`.\
             """)
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response sign(@PathParam("id") String id, CountersignatureRequest request) {
-        require(countersigning.sign(submission(id), request.notAfter(), request.signature()));
-        return Answers.waiting(submission(id));
+        require(countersignatureService.sign(submission(id), request.notAfter(), request.signature()));
+        return RestResponses.waiting(submission(id));
     }
 
     @DELETE
     @Path("{id}")
     @Operation(operationId = "declineRequest", summary = "Decline to sign")
     public void decline(@PathParam("id") String id) {
-        require(countersigning.decline(submission(id)));
+        require(countersignatureService.decline(submission(id)));
     }
 
     private static long submission(String id) {
         if (!id.matches("[0-9]{1,18}")) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
         return Long.parseLong(id);
     }
 
     private static void require(List<FieldFault> faults) {
         if (!faults.isEmpty()) {
-            throw new WebApplicationException(ListAnswer.refused(faults));
+            throw new WebApplicationException(ListResponse.refused(faults));
         }
     }
 }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.supply.part.Allotting;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.supply.part.AllotmentService;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -61,13 +61,13 @@ public class AllotmentsResource {
             boolean marks) {}
 
     @Inject
-    private Allotting allotting;
+    private AllotmentService allotmentService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listAllotments", summary = "List the codes granted to suppliers")
     public List<AllotmentRow> all() {
-        return allotting.all().stream()
+        return allotmentService.all().stream()
                 .map(row -> new AllotmentRow(
                         row.party(),
                         row.supplier(),
@@ -82,21 +82,22 @@ public class AllotmentsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "grantCodes", summary = "Grant codes to a supplier")
     @APIResponseSchema(value = AllotmentAnswer.class, responseCode = "200")
     public Response grant(AllotmentRequest request) {
-        return switch (allotting.grant(
+        return switch (allotmentService.grant(
                 request.party(), request.product(), request.codes(), request.sources(), request.marks())) {
-            case Allotting.Granted granted ->
+            case AllotmentService.Granted granted ->
                 Response.ok(new AllotmentAnswer(granted.granted(), granted.drawn()))
                         .build();
-            case Allotting.NotGranted not when not.code().equals("part.unknown") -> throw Requests.notFound();
-            case Allotting.NotGranted not ->
-                Answers.refused(
+            case AllotmentService.NotGranted not
+            when not.code().equals("part.unknown") -> throw RequestValidation.notFound();
+            case AllotmentService.NotGranted not ->
+                RestResponses.refused(
                         "NOT_GRANTED",
                         "Nothing was granted",
-                        List.of(Answers.Fault.of("", not.code(), not.argument())));
+                        List.of(RestResponses.Fault.of("", not.code(), not.argument())));
         };
     }
 }

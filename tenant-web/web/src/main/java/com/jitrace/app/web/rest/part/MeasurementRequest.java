@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.part;
 
-import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.specification.MeasuredValues;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -14,7 +14,7 @@ public record MeasurementRequest(
         @Schema(description = "UCUM, as in the specification")
         Optional<String> unit) {
     /** @throws IllegalArgumentException if value or unit has the wrong form */
-    public Measured.Value measured() {
-        return new Measured.Value(value, unit.orElse(""));
+    public MeasuredValues.Value measured() {
+        return new MeasuredValues.Value(value, unit.orElse(""));
     }
 }

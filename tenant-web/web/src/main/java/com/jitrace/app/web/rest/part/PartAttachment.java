@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.supply.specification.SpecificationDocument;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 @Schema(description = "A document or drawing of a specification")
@@ -16,7 +16,7 @@ public record PartAttachment(
     SpecificationDocument document() {
         return new SpecificationDocument(
                 SpecificationDocument.Kind.named(kind)
-                        .orElseThrow(() -> Requests.refuse("KIND", "\"kind\" is DOCUMENT or DRAWING.")),
+                        .orElseThrow(() -> RequestValidation.refuse("KIND", "\"kind\" is DOCUMENT or DRAWING.")),
                 title,
                 sha256);
     }

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.supply.part.PartFiles;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.supply.part.PartFileService;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.catalogue.MediaResource;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -32,11 +32,11 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER})
 public class PartFilesResource {
     @Inject
-    private PartFiles files;
+    private PartFileService partFileService;
 
     @POST
     @Consumes(MediaType.WILDCARD)
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
     @BodyLimit(mebibytes = 10)
     @Operation(
@@ -46,7 +46,7 @@ public class PartFilesResource {
                     "A PDF of up to 10 MB or a picture, which is redrawn. Specifications, records, attachments and steps name the SHA-256 of the answer.")
     @APIResponseSchema(value = MediaResource.StoredFile.class, responseCode = "201")
     public Response take(InputStream upload) {
-        return MediaResource.answer(files.take(upload));
+        return MediaResource.answer(partFileService.take(upload));
     }
 
     @GET
@@ -61,7 +61,7 @@ public class PartFilesResource {
             description = "The file",
             content = {@Content(mediaType = "application/pdf"), @Content(mediaType = "image/jpeg")})
     public Response find(@PathParam("sha256") String hash) {
-        return answer(files.find(hash).orElseThrow(Requests::notFound));
+        return answer(partFileService.find(hash).orElseThrow(RequestValidation::notFound));
     }
 
     @GET
@@ -75,10 +75,10 @@ public class PartFilesResource {
     @APIResponse(responseCode = "200", description = "The file", content = @Content(mediaType = "application/pdf"))
     public Response drawing(
             @PathParam("party") String party, @PathParam("product") String product, @PathParam("sha256") String hash) {
-        return answer(files.findDrawing(party, product, hash).orElseThrow(Requests::notFound));
+        return answer(partFileService.findDrawing(party, product, hash).orElseThrow(RequestValidation::notFound));
     }
 
-    private static Response answer(PartFiles.Shown shown) {
+    private static Response answer(PartFileService.Shown shown) {
         StreamingOutput body = out -> shown.content().write(0, shown.file().bytes() - 1, out);
         return Response.ok(body, shown.file().kind().mediaType())
                 .header("Content-Length", shown.file().bytes())

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.part;
 
-import com.jitrace.app.supply.registration.RegisteringParts;
-import com.jitrace.app.supply.specification.Measured;
+import com.jitrace.app.supply.registration.PartRegistrationService;
+import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.PlaceFields;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,22 +42,22 @@ public record PartRecordRequest(
         return sent.contains("region") ? Set.of() : Set.of("city");
     }
 
-    RegisteringParts.Made made() {
-        return new RegisteringParts.Made(
+    PartRegistrationService.Made made() {
+        return new PartRegistrationService.Made(
                 code, pieces.orElse(1), serial.orElse(""), lot.orElse(""), certificate.orElse(""), measured());
     }
 
-    private Measured measured() {
-        Map<String, Measured.Value> byName = new LinkedHashMap<>();
+    private MeasuredValues measured() {
+        Map<String, MeasuredValues.Value> byName = new LinkedHashMap<>();
         try {
             for (MeasurementRequest one : values.orElse(List.of())) {
                 if (byName.put(one.name(), one.measured()) != null) {
-                    throw Requests.refuse("VALUES", "A value is given twice: " + one.name());
+                    throw RequestValidation.refuse("VALUES", "A value is given twice: " + one.name());
                 }
             }
-            return new Measured(byName);
+            return new MeasuredValues(byName);
         } catch (IllegalArgumentException misformed) {
-            throw Requests.refuse("VALUES", String.valueOf(misformed.getMessage()));
+            throw RequestValidation.refuse("VALUES", String.valueOf(misformed.getMessage()));
         }
     }
 }

@@ -2,26 +2,26 @@ package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.goods.recording.PlaceOption;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.importing.FileCheck;
+import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.importing.ImportOutcome;
-import com.jitrace.app.organisation.importing.ImportingFiles;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.importing.StagedFile;
-import com.jitrace.app.supply.part.ReadingRecords;
+import com.jitrace.app.supply.part.PartRecordViewService;
+import com.jitrace.app.supply.registration.PartRegistrationService;
 import com.jitrace.app.supply.registration.RecordImporter;
-import com.jitrace.app.supply.registration.RegisteringParts;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.FieldFile;
-import com.jitrace.app.table.UnreadableTable;
-import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.web.rest.ColumnParameters;
 import com.jitrace.app.web.rest.HasAlternatives;
-import com.jitrace.app.web.rest.Note;
+import com.jitrace.app.web.rest.NoteResponse;
 import com.jitrace.app.web.rest.PlaceFields;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -74,8 +74,8 @@ public class PartRecordsResource {
 
             int faultCount,
             @Schema(description = "The first 1,000") List<PartRecordFault> faults,
-            List<Note> notes) {
-        static PartImportDryRun of(ImportOutcome.Preview preview) {
+            List<NoteResponse> notes) {
+        static PartImportDryRun of(ImportResult.Preview preview) {
             FileCheck check = preview.check();
             return new PartImportDryRun(
                     preview.file().id(),
@@ -86,7 +86,7 @@ public class PartRecordsResource {
                     check.faults().size(),
                     PartRecordFault.of(check.faults(), check.file().table()),
                     // programs take a note for something to look at, and have the counts in other fields
-                    Note.of(check.notes().stream()
+                    NoteResponse.of(check.notes().stream()
                                     .filter(note -> !note.key().equals(RecordImporter.SUMMARY))
                                     .toList())
                             .orElse(List.of()));
@@ -119,36 +119,36 @@ public class PartRecordsResource {
             List<Long> submissions) {}
 
     @Inject
-    private RegisteringParts registering;
+    private PartRegistrationService partRegistrationService;
 
     @Inject
-    private ReadingRecords reading;
+    private PartRecordViewService partRecordViewService;
 
     @Inject
-    private ImportingFiles importing;
+    private FileImportService fileImportService;
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "registerPart", summary = "Register a part or lot")
     @APIResponseSchema(value = PartRegistration.class, responseCode = "202")
     public Response register(PartRecordRequest request) {
-        return switch (registering.register(
+        return switch (partRegistrationService.register(
                 request.made(), request.where(), request.withDeviations().orElse(false))) {
-            case RegisteringParts.Registered registered ->
-                Answers.accepted(
+            case PartRegistrationService.Registered registered ->
+                RestResponses.accepted(
                         new PartRegistration(
                                 List.of(registered.submission()),
                                 registered.subject(),
                                 registered.commitment(),
                                 PartRecordFault.of(registered.deviations(), FieldFile.EMPTY.table())),
                         registered.submission());
-            case RegisteringParts.NotRegistered not ->
-                Answers.refused(
+            case PartRegistrationService.NotRegistered not ->
+                RestResponses.refused(
                         "NOT_REGISTERED",
                         "Nothing was registered",
                         not.faults().stream()
-                                .map(fault -> Answers.Fault.of(
+                                .map(fault -> RestResponses.Fault.of(
                                         fault.field().isEmpty() ? fault.value() : fault.field(),
                                         fault.why().key(),
                                         fault.suggestion()))
@@ -164,20 +164,20 @@ public class PartRecordsResource {
             summary = "List the records of an item",
             description =
                     "Those that this organisation wrote or received with a shipment, newest first; an empty list when there are none.")
-    public List<PartRecordAnswer> records(@PathParam("ref") String ref, @PathParam("index") String index) {
+    public List<PartRecordResponse> records(@PathParam("ref") String ref, @PathParam("index") String index) {
         boolean item = ref.matches("[0-9A-Z]{5}") && index.matches("[0-9]{1," + INDEX_DIGITS_MAX + "}");
         if (!item) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
-        return reading.of(ref, Integer.parseInt(index)).stream()
-                .map(PartRecordAnswer::of)
+        return partRecordViewService.of(ref, Integer.parseInt(index)).stream()
+                .map(PartRecordResponse::of)
                 .toList();
     }
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.CAPTURE)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @BodyLimit(mebibytes = 4)
     @Operation(
             operationId = "uploadPartRecords",
@@ -190,11 +190,12 @@ public class PartRecordsResource {
             content = @Content(schema = @Schema(implementation = PartImportDryRun.class)))
     public Response read(@BeanParam ArchiveParameter archive, @BeanParam ColumnParameters columns, byte[] file) {
         try {
-            String id = importing.upload(RecordImporter.KIND, file, archive.in(ImportOptions.NONE), columns.choices());
+            String id = fileImportService.upload(
+                    RecordImporter.KIND, file, archive.in(ImportOptions.NONE), columns.choices());
             return answer(
-                    importing.look(id, FileCheck.Window.NONE),
+                    fileImportService.look(id, FileCheck.Window.NONE),
                     Response.created(URI.create("/api/v1/partrecords/imports/" + id)));
-        } catch (UnreadableTable e) {
+        } catch (UnreadableTableException e) {
             return unreadable(e.fault());
         }
     }
@@ -211,13 +212,13 @@ public class PartRecordsResource {
             description = "A job writes the records",
             content = @Content(schema = @Schema(implementation = PartImportReceipt.class)))
     public Response look(@PathParam("id") String id) {
-        return answer(importing.look(ofParts(id), FileCheck.Window.NONE), Response.ok());
+        return answer(fileImportService.look(ofParts(id), FileCheck.Window.NONE), Response.ok());
     }
 
     @POST
     @Path("imports/{id}/commits")
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "commitPartImport", summary = "Register the parts of a file")
     @APIResponse(
             responseCode = "202",
@@ -227,39 +228,40 @@ public class PartRecordsResource {
         ImportOptions options = PlaceOption.of(request.where())
                 .with(ImportOptions.LEAVE_OUT, request.leaveOut().orElse(false))
                 .with(RecordImporter.WITH_DEVIATIONS, request.withDeviations().orElse(false));
-        return answer(importing.commit(ofParts(id), options, 0), Response.ok());
+        return answer(fileImportService.commit(ofParts(id), options, 0), Response.ok());
     }
 
     private String ofParts(String id) {
-        return importing
+        return fileImportService
                 .find(id)
                 .filter(file -> file.kind().equals(RecordImporter.KIND))
-                .orElseThrow(Requests::notFound)
+                .orElseThrow(RequestValidation::notFound)
                 .id();
     }
 
     private static Response unreadable(FieldFault fault) {
-        return Answers.notImported(fault.code().startsWith("part.") ? fault.code() : "part.no-file", fault.why());
+        return RestResponses.notImported(fault.code().startsWith("part.") ? fault.code() : "part.no-file", fault.why());
     }
 
-    private static Response answer(ImportOutcome outcome, Response.ResponseBuilder ofPreview) {
+    private static Response answer(ImportResult outcome, Response.ResponseBuilder ofPreview) {
         return switch (outcome) {
-            case ImportOutcome.Preview preview ->
+            case ImportResult.Preview preview ->
                 preview.check()
                         .faultOfFile()
                         .map(PartRecordsResource::unreadable)
                         .orElseGet(() ->
                                 ofPreview.entity(PartImportDryRun.of(preview)).build());
-            case ImportOutcome.Receipt receipt -> {
+            case ImportResult.Receipt receipt -> {
                 StagedFile file = receipt.file();
-                yield Answers.started(
+                yield RestResponses.started(
                         new PartImportReceipt(
                                 file.id(), file.fileHash(), file.job(), file.recorded(), file.submissions()),
                         file.job());
             }
-            case ImportOutcome.Refused refused ->
-                Answers.notImported(refused.fault().code(), refused.fault().why());
-            case ImportOutcome.Unknown unknown -> throw Requests.notFound();
+            case ImportResult.Refused refused ->
+                RestResponses.notImported(
+                        refused.fault().code(), refused.fault().why());
+            case ImportResult.Unknown unknown -> throw RequestValidation.notFound();
         };
     }
 }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.supply.part.Specifying;
-import com.jitrace.app.supply.part.Tracing;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.supply.part.SpecificationService;
+import com.jitrace.app.supply.part.TracingMode;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -29,7 +29,7 @@ public class PartsResource {
             @Schema(description = "The product's id") String product,
             String name,
             String gtin,
-            Tracing tracing,
+            TracingMode tracing,
 
             @Schema(description = "Of the newest specification, from 1")
             int version,
@@ -37,7 +37,7 @@ public class PartsResource {
             String writtenBy,
             @Schema(description = "Milliseconds since 1970") long writtenAt,
             PartSpecification specification) {
-        static PartNumberAnswer of(Specifying.Row row) {
+        static PartNumberAnswer of(SpecificationService.Row row) {
             return new PartNumberAnswer(
                     row.product().id(),
                     row.product().name(),
@@ -57,13 +57,13 @@ public class PartsResource {
             String hash) {}
 
     @Inject
-    private Specifying specifying;
+    private SpecificationService specificationService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listPartNumbers", summary = "List part numbers")
     public List<PartNumberAnswer> all() {
-        return specifying.all().stream().map(PartNumberAnswer::of).toList();
+        return specificationService.all().stream().map(PartNumberAnswer::of).toList();
     }
 
     @GET
@@ -71,21 +71,22 @@ public class PartsResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "getPartNumber", summary = "Get a part number with its specification")
     public PartNumberAnswer one(@PathParam("product") String product) {
-        return specifying.find(product).map(PartNumberAnswer::of).orElseThrow(Requests::notFound);
+        return specificationService.find(product).map(PartNumberAnswer::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
     @Path("{product}")
     @Consumes("application/json")
-    @NeedsScope(Scope.CATALOGUE)
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @Operation(
             operationId = "specifyPart",
             summary = "Write the next specification of a part",
             description = "Makes a product a part number, or adds the next version of its specification.")
     public SpecificationAnswer specify(@PathParam("product") String product, SpecificationRequest request) {
-        return switch (specifying.specify(product, request.chosenTracing(), request.specification())) {
-            case Specifying.Specified specified -> new SpecificationAnswer(specified.version(), specified.hash());
-            case Specifying.UnknownProduct unknown -> throw Requests.notFound();
+        return switch (specificationService.specify(product, request.chosenTracing(), request.specification())) {
+            case SpecificationService.Specified specified ->
+                new SpecificationAnswer(specified.version(), specified.hash());
+            case SpecificationService.UnknownProduct unknown -> throw RequestValidation.notFound();
         };
     }
 }

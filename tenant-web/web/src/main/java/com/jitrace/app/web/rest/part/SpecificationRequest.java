@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.part;
 
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.specification.Characteristic;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -55,9 +55,9 @@ public record SpecificationRequest(
         }
     }
 
-    Tracing chosenTracing() {
-        return Tracing.named(tracing)
-                .orElseThrow(() -> Requests.refuse("TRACING", "\"tracing\" is PIECE, LOT or NONE."));
+    TracingMode chosenTracing() {
+        return TracingMode.named(tracing)
+                .orElseThrow(() -> RequestValidation.refuse("TRACING", "\"tracing\" is PIECE, LOT or NONE."));
     }
 
     Specification specification() {
@@ -70,13 +70,13 @@ public record SpecificationRequest(
                             .map(PartAttachment::document)
                             .toList());
         } catch (IllegalArgumentException misformed) {
-            throw Requests.refuse("SPECIFICATION", String.valueOf(misformed.getMessage()));
+            throw RequestValidation.refuse("SPECIFICATION", String.valueOf(misformed.getMessage()));
         }
     }
 
     private static BigDecimal decimal(String text) {
         return NominalValue.Number.decimal(text.replaceFirst("^\\+(?=[0-9])", ""))
-                .orElseThrow(() -> Requests.refuse(
+                .orElseThrow(() -> RequestValidation.refuse(
                         "DECIMAL", "A decimal is written like -0.05, with up to 15 digits on each side: " + text));
     }
 }

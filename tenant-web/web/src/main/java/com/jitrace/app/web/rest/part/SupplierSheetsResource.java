@@ -1,18 +1,18 @@
 package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.supply.registration.SupplierSheet;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
 import com.jitrace.app.supply.registration.SupplierSheetService;
 import com.jitrace.app.web.rest.ArchiveParameter;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.Downloads;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.FileDownloads;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -80,7 +80,7 @@ public class SupplierSheetsResource {
     private SupplierSheetService sheets;
 
     @Inject
-    private ImportingAtOnce importing;
+    private DirectImportService directImportService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
@@ -89,26 +89,26 @@ public class SupplierSheetsResource {
             summary = "List the sheets of suppliers",
             description = "Newest first.")
     @APIResponseSchema(value = SupplierSheetAnswer[].class, responseCode = "200")
-    public Response list(@BeanParam Slice slice) {
+    public Response list(@BeanParam PageParameters slice) {
         return slice.list(SupplierSheetService.ROWS_MAX, sheets::list, SupplierSheetAnswer::of);
     }
 
     @POST
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.CODES)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.CODES)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "importSupplierSheet",
             summary = "Enter a supplier's own sheet of parts",
             description =
                     "The columns are serial, lot or heat, certificate, quantity, and one for each characteristic. The answer has the new batch.")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response take(
             @BeanParam SheetParameters said,
             @BeanParam ArchiveParameter archive,
             @BeanParam ColumnParameters columns,
             byte[] file) {
-        return ListAnswer.of(importing.take(
+        return ListResponse.of(directImportService.take(
                 columns.in(SupplierSheetImporter.KIND, archive.in(said.options())), file, Integer.MAX_VALUE));
     }
 
@@ -116,7 +116,7 @@ public class SupplierSheetsResource {
     @Path("{batch}/labels")
     @Produces({"application/pdf", "application/json"})
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "downloadSheetLabels",
             summary = "Download the labels for a supplier's sheet",
@@ -125,8 +125,8 @@ public class SupplierSheetsResource {
     public Response labels(
             @PathParam("batch") String batch,
             @QueryParam("first") @DefaultValue("0") @Parameter(description = "0, 2400, 4800 and so on") String first) {
-        return sheets.labels(batch, Slice.number("first", first, 0))
-                .map(pdf -> Downloads.of(batch + ".pdf", "application/pdf", pdf))
-                .orElseThrow(Requests::notFound);
+        return sheets.labels(batch, PageParameters.number("first", first, 0))
+                .map(pdf -> FileDownloads.of(batch + ".pdf", "application/pdf", pdf))
+                .orElseThrow(RequestValidation::notFound);
     }
 }

@@ -1,19 +1,19 @@
 package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.supply.part.DrawingCodes;
+import com.jitrace.app.supply.part.CodeDrawService;
 import com.jitrace.app.supply.part.PartLabelPrinter;
-import com.jitrace.app.supply.part.Supplying;
-import com.jitrace.app.supply.part.Tracing;
+import com.jitrace.app.supply.part.SupplierPartService;
+import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.registration.SheetColumns;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Downloads;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.FileDownloads;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -54,7 +54,7 @@ public class SuppliesResource {
             String product,
             String name,
             String gtin,
-            Tracing tracing,
+            TracingMode tracing,
             @Schema(description = "Of the specification") int version,
             PartSpecification specification,
 
@@ -68,8 +68,8 @@ public class SuppliesResource {
 
             @Schema(description = "The GTINs of the goods that it may ship as this part under their maker's codes")
             List<String> sources) {
-        static SupplyOffer of(Supplying.Offer offer) {
-            Supplying.Part part = offer.part();
+        static SupplyOffer of(SupplierPartService.Offer offer) {
+            SupplierPartService.Part part = offer.part();
             return new SupplyOffer(
                     offer.party(),
                     offer.manufacturer(),
@@ -101,7 +101,7 @@ public class SuppliesResource {
 
             @Schema(description = "How often the list was downloaded")
             int fetched) {
-        static CodeDraw of(Supplying.Drawn draw) {
+        static CodeDraw of(SupplierPartService.Drawn draw) {
             String state = draw.there() ? "THERE" : draw.givenUp() ? "GIVEN_UP" : "WAITING";
             return new CodeDraw(
                     draw.party(), draw.ref(), draw.product(), draw.name(), draw.count(), state, draw.fetched());
@@ -119,10 +119,10 @@ public class SuppliesResource {
             @Schema(description = "The new batch") String ref) {}
 
     @Inject
-    private Supplying supplying;
+    private SupplierPartService supplierPartService;
 
     @Inject
-    private DrawingCodes drawing;
+    private CodeDrawService codeDrawService;
 
     @Inject
     private PartLabelPrinter printer;
@@ -130,35 +130,38 @@ public class SuppliesResource {
     @GET
     @Operation(operationId = "listSupplies", summary = "List what a supplier may make")
     public List<SupplyOffer> offers() {
-        return supplying.offers().stream().map(SupplyOffer::of).toList();
+        return supplierPartService.offers().stream().map(SupplyOffer::of).toList();
     }
 
     @GET
     @Path("draws")
     @Operation(operationId = "listCodeDraws", summary = "List the codes that a supplier drew")
     public List<CodeDraw> drawn() {
-        return supplying.drawn().stream().map(CodeDraw::of).toList();
+        return supplierPartService.drawn().stream().map(CodeDraw::of).toList();
     }
 
     @POST
     @Path("draws")
     @Consumes("application/json")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "drawCodes",
             summary = "Draw codes",
             description = "They can be downloaded once the state of the draw is THERE.")
     @APIResponseSchema(value = CodeDrawAnswer.class, responseCode = "202")
     public Response draw(CodeDrawRequest request) {
-        return switch (drawing.draw(request.party(), request.product(), request.count())) {
-            case DrawingCodes.Drawn drawn ->
+        return switch (codeDrawService.draw(request.party(), request.product(), request.count())) {
+            case CodeDrawService.Drawn drawn ->
                 Response.accepted(new CodeDrawAnswer(drawn.ref()))
                         .location(URI.create("/api/v1/supplies/draws"))
                         .build();
-            case DrawingCodes.NotDrawn not when not.code().equals("part.unknown") -> throw Requests.notFound();
-            case DrawingCodes.NotDrawn not ->
-                Answers.refused(
-                        "NOT_DRAWN", "No codes were drawn", List.of(Answers.Fault.of("", not.code(), not.argument())));
+            case CodeDrawService.NotDrawn not
+            when not.code().equals("part.unknown") -> throw RequestValidation.notFound();
+            case CodeDrawService.NotDrawn not ->
+                RestResponses.refused(
+                        "NOT_DRAWN",
+                        "No codes were drawn",
+                        List.of(RestResponses.Fault.of("", not.code(), not.argument())));
         };
     }
 
@@ -174,21 +177,21 @@ public class SuppliesResource {
             @PathParam("party") String party,
             @PathParam("product") String product,
             @BeanParam AnswerLanguage language) {
-        return supplying.offers().stream()
+        return supplierPartService.offers().stream()
                 .filter(offer ->
                         offer.party().equals(party) && offer.part().product().equals(product))
                 .findFirst()
-                .map(offer -> Downloads.of(
+                .map(offer -> FileDownloads.of(
                         "parts.csv",
                         "text/csv; charset=utf-8",
                         SheetColumns.template(offer.part().specification(), true, Texts.in(language.chosen()))))
-                .orElseThrow(Requests::notFound);
+                .orElseThrow(RequestValidation::notFound);
     }
 
     @POST
     @Path("draws/{ref}/labels")
     @Produces({"application/pdf", "application/json"})
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "downloadDrawnLabels",
             summary = "Download labels for the codes of a draw",
@@ -197,15 +200,15 @@ public class SuppliesResource {
     public Response labels(
             @PathParam("ref") String ref,
             @QueryParam("first") @DefaultValue("0") @Parameter(description = "The first item, from 0") String first) {
-        return printer.printDrawn(ref, Slice.number("first", first, 0))
-                .map(pdf -> Downloads.of(ref + ".pdf", "application/pdf", pdf))
-                .orElseThrow(Requests::notFound);
+        return printer.printDrawn(ref, PageParameters.number("first", first, 0))
+                .map(pdf -> FileDownloads.of(ref + ".pdf", "application/pdf", pdf))
+                .orElseThrow(RequestValidation::notFound);
     }
 
     @POST
     @Path("draws/{ref}/lists")
     @Produces({"text/csv", "application/json"})
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "downloadDrawnCodes", summary = "Download the codes of a draw as CSV", description = """
             The manufacturer sees every download, and there can be five.
 
@@ -217,15 +220,16 @@ public class SuppliesResource {
             description = "The columns item, gtin, code and link",
             content = @Content(mediaType = "text/csv"))
     public Response list(@PathParam("ref") String ref) {
-        return switch (drawing.fetch(ref)) {
-            case DrawingCodes.Fetched fetched ->
+        return switch (codeDrawService.fetch(ref)) {
+            case CodeDrawService.Fetched fetched ->
                 Response.ok(fetched.csv(), "text/csv; charset=utf-8")
                         .header("Content-Disposition", "attachment; filename=\"" + fetched.ref() + ".csv\"")
                         .header("Cache-Control", "no-store")
                         .build();
-            case DrawingCodes.NotFetched not ->
-                Answers.refused("NOT_FETCHED", "No codes were given out", List.of(Answers.Fault.of(ref, not.code())));
-            case DrawingCodes.Unknown unknown -> throw Requests.notFound();
+            case CodeDrawService.NotFetched not ->
+                RestResponses.refused(
+                        "NOT_FETCHED", "No codes were given out", List.of(RestResponses.Fault.of(ref, not.code())));
+            case CodeDrawService.Unknown unknown -> throw RequestValidation.notFound();
         };
     }
 }

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.supply.consent.SupplyConsent;
 import com.jitrace.app.supply.consent.SupplyConsentService;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -76,7 +76,7 @@ public class SupplyConsentsResource {
     @GET
     @Operation(operationId = "listSupplyConsents", summary = "List who supplies your products, or asks to")
     @APIResponseSchema(value = SupplyConsentAnswer[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
+    public Response all(@BeanParam PageParameters slice) {
         return slice.list(ROWS_MAX, offset -> consents.list(offset, ROWS_MAX), SupplyConsentAnswer::of);
     }
 
@@ -93,11 +93,11 @@ public class SupplyConsentsResource {
 
     @POST
     @Path("{id}/endings")
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "endSupplyConsent", summary = "Decline a supply, or stop further ones")
     public void end(@PathParam("id") String id) {
         if (!consents.end(id)) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
     }
 
@@ -117,8 +117,9 @@ public class SupplyConsentsResource {
             case SupplyConsentService.Asked asked ->
                 Response.accepted(new SupplyDecisionAsked(asked.approval())).build();
             case SupplyConsentService.NotAsked not ->
-                Answers.refused("HINDERED", "It cannot be done now", List.of(Answers.Fault.of("", not.code())));
-            case SupplyConsentService.Unknown unknown -> throw Requests.notFound();
+                RestResponses.refused(
+                        "HINDERED", "It cannot be done now", List.of(RestResponses.Fault.of("", not.code())));
+            case SupplyConsentService.Unknown unknown -> throw RequestValidation.notFound();
         };
     }
 }

@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.link.ListingSupplies;
+import com.jitrace.app.supply.link.SupplyListService;
 import com.jitrace.app.supply.link.SupplyShipment;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -33,7 +33,7 @@ public class SupplyShipmentsResource {
 
             @Schema(description = "With FAILED: why") String failure,
             @Schema(description = "Milliseconds since 1970") long at) {
-        static SupplyShipmentRow of(ListingSupplies.ListedSupply listed) {
+        static SupplyShipmentRow of(SupplyListService.ListedSupply listed) {
             SupplyShipment one = listed.shipment();
             return new SupplyShipmentRow(
                     one.id(),
@@ -47,12 +47,12 @@ public class SupplyShipmentsResource {
     }
 
     @Inject
-    private ListingSupplies listing;
+    private SupplyListService supplyListService;
 
     @GET
     @Operation(operationId = "listSupplyShipments", summary = "List shipments under the maker's codes, newest first")
     @APIResponseSchema(value = SupplyShipmentRow[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
-        return slice.list(ListingSupplies.ROWS_MAX, listing::list, SupplyShipmentRow::of);
+    public Response all(@BeanParam PageParameters slice) {
+        return slice.list(SupplyListService.ROWS_MAX, supplyListService::list, SupplyShipmentRow::of);
     }
 }

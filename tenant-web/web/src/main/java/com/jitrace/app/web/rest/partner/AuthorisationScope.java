@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.partner;
 
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.chain.entry.Act;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +35,7 @@ public interface AuthorisationScope {
             try {
                 known.add(Act.valueOf(act.toUpperCase(Locale.ROOT)));
             } catch (IllegalArgumentException e) {
-                throw Requests.refuse(
+                throw RequestValidation.refuse(
                         "ACT", "There is no act \"" + act + "\"; usual ones are receive, ship, sell and return.");
             }
         }

@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.partner;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.supply.part.Delegating;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.supply.part.DelegationService;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -55,42 +55,43 @@ public class DelegationsResource {
             String authorisation) {}
 
     @Inject
-    private Delegating delegating;
+    private DelegationService delegationService;
 
     @GET
     @Operation(
             operationId = "listDelegations",
             summary = "List what a supplier may pass on",
             description = "Its own authorisations, and those that it has passed on.")
-    public List<AuthorisationAnswer> all() {
-        return delegating.all().stream()
-                .map(one -> AuthorisationAnswer.of(one, Optional.of(one.byParty())))
+    public List<AuthorisationResponse> all() {
+        return delegationService.all().stream()
+                .map(one -> AuthorisationResponse.of(one, Optional.of(one.byParty())))
                 .toList();
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(
             operationId = "delegateAuthorisation",
             summary = "Pass an authorisation on",
             description = "Products and regions must be within those of the authorisation.")
     @APIResponseSchema(value = DelegationAnswer.class, responseCode = "202")
     public Response delegate(DelegationRequest request) {
-        Delegating.Scope scope = new Delegating.Scope(
+        DelegationService.Scope scope = new DelegationService.Scope(
                 request.knownActs(),
                 scope(request.products(), "products", "\\*|[0-9a-f]{32}"),
                 scope(request.regions(), "regions", "\\*|[A-Z]{2}(-[A-Z0-9]{1,3})?"),
                 request.from(),
                 request.until());
-        return switch (delegating.delegate(request.authorisation(), request.to(), scope)) {
-            case Delegating.Delegated(long submission, String authorisation) ->
-                Answers.accepted(new DelegationAnswer(List.of(submission), authorisation), submission);
-            case Delegating.NotDelegated(String code) -> {
+        return switch (delegationService.delegate(request.authorisation(), request.to(), scope)) {
+            case DelegationService.Delegated(long submission, String authorisation) ->
+                RestResponses.accepted(new DelegationAnswer(List.of(submission), authorisation), submission);
+            case DelegationService.NotDelegated(String code) -> {
                 if (code.equals("part.unknown")) {
-                    throw Requests.notFound();
+                    throw RequestValidation.notFound();
                 }
-                yield Answers.refused("NOT_DELEGATED", "Nothing was passed on", List.of(Answers.Fault.of("", code)));
+                yield RestResponses.refused(
+                        "NOT_DELEGATED", "Nothing was passed on", List.of(RestResponses.Fault.of("", code)));
             }
         };
     }
@@ -101,7 +102,7 @@ public class DelegationsResource {
                 && values.stream().allMatch(value -> value.matches(form))
                 && (values.size() == 1 || !values.contains("*"));
         if (!readable) {
-            throw Requests.refuse(
+            throw RequestValidation.refuse(
                     "SCOPE_FORM", "The field \"" + field + "\" has a form that no authorisation can have.");
         }
         return values;

@@ -2,12 +2,12 @@ package com.jitrace.app.web.rest.partner;
 
 import com.jitrace.app.governance.tier.PartnerDetailsService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.table.ListOutcome;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.table.SaveResult;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -40,15 +40,15 @@ public class PartnerEntriesResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "changePartnerDetails", summary = "Change a partner's name and details")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response change(@PathParam("party") String party, PartnerEntryRequest request) {
         List<FieldFault> faults = service.change(
                         party, request.name(), request.details().details())
-                .orElseThrow(Requests::notFound);
+                .orElseThrow(RequestValidation::notFound);
         return faults.isEmpty()
-                ? ListAnswer.of(new ListOutcome.Stored(List.of(party), 0, 1, List.of()))
-                : ListAnswer.refused(faults);
+                ? ListResponse.of(new SaveResult.Stored(List.of(party), 0, 1, List.of()))
+                : ListResponse.refused(faults);
     }
 }

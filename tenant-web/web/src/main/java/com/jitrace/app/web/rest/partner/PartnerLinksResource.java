@@ -2,11 +2,11 @@ package com.jitrace.app.web.rest.partner;
 
 import com.jitrace.app.governance.tier.PartnerLinkService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -35,7 +35,7 @@ public class PartnerLinksResource {
     private PartnerLinkService links;
 
     @POST
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(
             operationId = "renewPartnerLink",
             summary = "Make a new link for a partner's first account",
@@ -45,8 +45,8 @@ public class PartnerLinksResource {
         return switch (links.renew(party)) {
             case PartnerLinkService.Linked linked ->
                 Response.ok(new PartnerLink(new SecretText(linked.token()))).build();
-            case PartnerLinkService.NotLinked not -> ListAnswer.refused(List.of(not.fault()));
-            case PartnerLinkService.NoLink none -> throw Requests.notFound();
+            case PartnerLinkService.NotLinked not -> ListResponse.refused(List.of(not.fault()));
+            case PartnerLinkService.NoLink none -> throw RequestValidation.notFound();
         };
     }
 }

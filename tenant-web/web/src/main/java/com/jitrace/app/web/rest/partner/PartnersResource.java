@@ -1,21 +1,21 @@
 package com.jitrace.app.web.rest.partner;
 
-import com.jitrace.app.geo.Divisions;
-import com.jitrace.app.governance.Authorising;
-import com.jitrace.app.governance.InvitingPartners;
-import com.jitrace.app.governance.ShowingPartners;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.governance.PartnerInvitationService;
+import com.jitrace.app.governance.PartnerVisibilityService;
 import com.jitrace.app.governance.territory.TypedTerritory;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.organisation.partner.Partners;
-import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.web.rest.HasAlternatives;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.chain.entry.Malformed;
 import jakarta.enterprise.context.RequestScoped;
@@ -94,16 +94,16 @@ public class PartnersResource {
             implements AuthorisationScope {}
 
     @Inject
-    private Partners partners;
+    private PartnerLookup partnerLookup;
 
     @Inject
-    private Authorising authorising;
+    private AuthorisationService authorisationService;
 
     @Inject
-    private InvitingPartners inviting;
+    private PartnerInvitationService partnerInvitationService;
 
     @Inject
-    private ShowingPartners showing;
+    private PartnerVisibilityService partnerVisibilityService;
 
     @Inject
     private CurrentUser user;
@@ -112,7 +112,7 @@ public class PartnersResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listPartners", summary = "List the brand's partners")
     public List<PartnerAnswer> all() {
-        return partners.all(user.required().organisation()).stream()
+        return partnerLookup.all(user.required().organisation()).stream()
                 .map(partner -> new PartnerAnswer(
                         partner.party(),
                         partner.name(),
@@ -124,19 +124,21 @@ public class PartnersResource {
     @Path("invitations")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(
             operationId = "invitePartner",
             summary = "Invite a partner",
             description = "The operators are asked to admit it.")
     @APIResponseSchema(value = PartnerInvited.class, responseCode = "201")
     public Response invite(PartnerInvitation request) {
-        InvitingPartners.Outcome outcome =
-                request.organisation().map(inviting::inviteKnown).orElseGet(() -> inviteNew(request));
-        if (outcome instanceof InvitingPartners.NotInvited not) {
-            return Answers.refused("NOT_INVITED", "Nothing was done", List.of(Answers.Fault.of("partner", not.code())));
+        PartnerInvitationService.Outcome outcome = request.organisation()
+                .map(partnerInvitationService::inviteKnown)
+                .orElseGet(() -> inviteNew(request));
+        if (outcome instanceof PartnerInvitationService.NotInvited not) {
+            return RestResponses.refused(
+                    "NOT_INVITED", "Nothing was done", List.of(RestResponses.Fault.of("partner", not.code())));
         }
-        Optional<SecretText> token = outcome instanceof InvitingPartners.Invited invited
+        Optional<SecretText> token = outcome instanceof PartnerInvitationService.Invited invited
                 ? Optional.of(new SecretText(invited.token()))
                 : Optional.empty();
         return Response.status(Response.Status.CREATED)
@@ -144,24 +146,24 @@ public class PartnersResource {
                 .build();
     }
 
-    private InvitingPartners.Outcome inviteNew(PartnerInvitation request) {
-        return inviting.inviteNew(
-                Requests.text(request.name(), "name"),
-                Requests.text(request.login(), "login"),
+    private PartnerInvitationService.Outcome inviteNew(PartnerInvitation request) {
+        return partnerInvitationService.inviteNew(
+                RequestValidation.text(request.name(), "name"),
+                RequestValidation.text(request.login(), "login"),
                 request.supplier().orElse(false)
-                        ? InvitingPartners.Trade.SUPPLIER
-                        : InvitingPartners.Trade.DISTRIBUTOR);
+                        ? PartnerInvitationService.Trade.SUPPLIER
+                        : PartnerInvitationService.Trade.DISTRIBUTOR);
     }
 
     @POST
     @Path("{party}/addressees")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "setPartnerAddressees", summary = "Set whom a partner sees as addressees")
     public void show(@PathParam("party") String party, PartnerAddressees request) {
-        if (!showing.show(party, Set.copyOf(request.parties()))) {
-            throw Requests.notFound();
+        if (!partnerVisibilityService.show(party, Set.copyOf(request.parties()))) {
+            throw RequestValidation.notFound();
         }
     }
 
@@ -169,9 +171,9 @@ public class PartnersResource {
     @Path("authorisations")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listAuthorisations", summary = "List the partners' authorisations")
-    public List<AuthorisationAnswer> authorisations() {
-        return authorising.all().stream()
-                .map(one -> AuthorisationAnswer.of(one, Optional.empty()))
+    public List<AuthorisationResponse> authorisations() {
+        return authorisationService.all().stream()
+                .map(one -> AuthorisationResponse.of(one, Optional.empty()))
                 .toList();
     }
 
@@ -179,36 +181,37 @@ public class PartnersResource {
     @Path("{party}/authorisations")
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "authorisePartner", summary = "Authorise a partner", description = """
             `regions` takes ISO 3166 codes, and `territory` narrows them to cities or counties.\
             """)
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response authorise(@PathParam("party") String party, AuthorisationRequest request) {
-        if (!partners.isPartner(user.required().organisation(), party)) {
-            throw Requests.notFound();
+        if (!partnerLookup.isPartner(user.required().organisation(), party)) {
+            throw RequestValidation.notFound();
         }
-        if (request.regions().stream().anyMatch(Divisions::known)) {
-            throw Requests.refuse(
+        if (request.regions().stream().anyMatch(AdministrativeDivisions::known)) {
+            throw RequestValidation.refuse(
                     "SCOPE_FORM", "\"regions\" takes ISO 3166 codes. Name cities and counties in \"territory\".");
         }
         TypedTerritory territory = TypedTerritory.read(
                 "territory", String.join(";", request.territory().orElse(List.of())));
         if (!territory.faults().isEmpty()) {
-            return ListAnswer.refused(territory.faults());
+            return ListResponse.refused(territory.faults());
         } else if (!territory.liesIn(request.regions())) {
-            throw Requests.refuse("SCOPE_FORM", "Each place of \"territory\" must lie in one of the \"regions\".");
+            throw RequestValidation.refuse(
+                    "SCOPE_FORM", "Each place of \"territory\" must lie in one of the \"regions\".");
         }
-        Authorising.Scope scope = new Authorising.Scope(
+        AuthorisationService.Scope scope = new AuthorisationService.Scope(
                 request.knownActs(),
                 Set.copyOf(request.products()),
                 territory.isBlank() ? Set.copyOf(request.regions()) : territory.areas(),
                 request.from(),
                 request.until());
         try {
-            return Answers.waiting(authorising.authorise(party, scope));
+            return RestResponses.waiting(authorisationService.authorise(party, scope));
         } catch (Malformed e) {
-            throw Requests.refuse(
+            throw RequestValidation.refuse(
                     "SCOPE_FORM",
                     "Name at least one act, product and region, or only * for all products or regions. \"until\" must not be before \"from\". The fault: "
                             + e.getMessage() + ".");
@@ -218,14 +221,15 @@ public class PartnersResource {
     @DELETE
     @Path("authorisations/{id}")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "revokeAuthorisation", summary = "Revoke an authorisation")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response revoke(@PathParam("id") String id) {
-        boolean known = authorising.all().stream().anyMatch(auth -> auth.id().equals(id));
+        boolean known =
+                authorisationService.all().stream().anyMatch(auth -> auth.id().equals(id));
         if (!known) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
-        return Answers.waiting(authorising.revoke(id));
+        return RestResponses.waiting(authorisationService.revoke(id));
     }
 }

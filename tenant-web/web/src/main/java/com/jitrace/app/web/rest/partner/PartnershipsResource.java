@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.partner;
 
-import com.jitrace.app.governance.tier.WorkingForBrands;
+import com.jitrace.app.governance.tier.PartnershipOfferService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -32,36 +32,36 @@ public class PartnershipsResource {
             PartnershipState state) {}
 
     @Inject
-    private WorkingForBrands working;
+    private PartnershipOfferService partnershipOfferService;
 
     @GET
     @Operation(operationId = "listPartnerships", summary = "List the brands that you work for")
     public List<PartnershipAnswer> all() {
-        return working.all().stream()
+        return partnershipOfferService.all().stream()
                 .map(one -> new PartnershipAnswer(one.party(), one.brand(), one.state()))
                 .toList();
     }
 
     @POST
     @Path("{party}/acceptances")
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(
             operationId = "acceptPartnership",
             summary = "Accept a brand's offer",
             description = "Your first record for the brand does the same.")
     public void accept(@PathParam("party") String party) {
-        if (!working.accept(party)) {
-            throw Requests.notFound();
+        if (!partnershipOfferService.accept(party)) {
+            throw RequestValidation.notFound();
         }
     }
 
     @POST
     @Path("{party}/endings")
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "leavePartnership", summary = "Decline an offer, or leave a brand")
     public void leave(@PathParam("party") String party) {
-        if (!working.leave(party)) {
-            throw Requests.notFound();
+        if (!partnershipOfferService.leave(party)) {
+            throw RequestValidation.notFound();
         }
     }
 }

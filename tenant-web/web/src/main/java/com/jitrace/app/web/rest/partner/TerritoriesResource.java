@@ -4,12 +4,12 @@ import com.jitrace.app.geo.Regions;
 import com.jitrace.app.governance.territory.TerritoryPeriod;
 import com.jitrace.app.governance.territory.TerritoryService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -80,7 +80,7 @@ public class TerritoriesResource {
             summary = "List a partner's territories",
             description = "The latest first, with earlier and future ones. A partner can ask for its own.")
     public List<TerritoryAnswer> all(@PathParam("party") String party) {
-        return territories.periods(party).orElseThrow(Requests::notFound).stream()
+        return territories.periods(party).orElseThrow(RequestValidation::notFound).stream()
                 .map(TerritoryAnswer::of)
                 .toList();
     }
@@ -88,16 +88,16 @@ public class TerritoriesResource {
     @POST
     @Consumes("application/json")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "moveTerritory", summary = "Change a partner's territory")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response move(@PathParam("party") String party, TerritoryRequest request) {
         return switch (territories.move(party, String.join(";", request.places()), request.from())) {
             case TerritoryService.Moved moved ->
-                Response.accepted(new Submitted(moved.submissions(), Optional.empty(), Optional.empty()))
+                Response.accepted(new SubmissionAccepted(moved.submissions(), Optional.empty(), Optional.empty()))
                         .build();
-            case TerritoryService.NotMoved not -> ListAnswer.refused(not.faults());
-            case TerritoryService.UnknownPartner unknown -> throw Requests.notFound();
+            case TerritoryService.NotMoved not -> ListResponse.refused(not.faults());
+            case TerritoryService.UnknownPartner unknown -> throw RequestValidation.notFound();
         };
     }
 }

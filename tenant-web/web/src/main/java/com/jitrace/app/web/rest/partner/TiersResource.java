@@ -1,27 +1,27 @@
 package com.jitrace.app.web.rest.partner;
 
-import com.jitrace.app.goods.outcome.Recorded;
-import com.jitrace.app.governance.tier.AdmittingPartners;
-import com.jitrace.app.governance.tier.EndingPartnerships;
-import com.jitrace.app.governance.tier.ListingTiers;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.governance.tier.CodeSharingService;
+import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.governance.tier.PartnerImporter;
-import com.jitrace.app.governance.tier.SharingCodes;
+import com.jitrace.app.governance.tier.PartnerTreeService;
+import com.jitrace.app.governance.tier.PartnershipEndService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.credential.SecretText;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -124,19 +124,19 @@ public class TiersResource {
             Optional<String> stockTo) {}
 
     @Inject
-    private ListingTiers tiers;
+    private PartnerTreeService partnerTreeService;
 
     @Inject
-    private AdmittingPartners admitting;
+    private PartnerAdmissionService partnerAdmissionService;
 
     @Inject
-    private ImportingAtOnce importing;
+    private DirectImportService directImportService;
 
     @Inject
-    private EndingPartnerships ending;
+    private PartnershipEndService partnershipEndService;
 
     @Inject
-    private SharingCodes sharing;
+    private CodeSharingService codeSharingService;
 
     @GET
     @Operation(
@@ -148,15 +148,16 @@ public class TiersResource {
             @Parameter(description = "Words of a partner's name or details") @QueryParam("q") @DefaultValue("")
                     String text,
             @Parameter(description = "How many partners to skip") @QueryParam("offset") @Nullable String offset) {
-        List<ListingTiers.TierRow> rows = text.isEmpty() && offset == null
-                ? tiers.all()
-                : tiers.page(new ListQuery(
+        List<PartnerTreeService.TierRow> rows = text.isEmpty() && offset == null
+                ? partnerTreeService.all()
+                : partnerTreeService
+                        .page(new ListQuery(
                                 text.strip(),
                                 "",
                                 false,
                                 1,
                                 ListQuery.PAGE_ROWS_MAX,
-                                offset == null ? 0 : Slice.number("offset", offset, 0)))
+                                offset == null ? 0 : PageParameters.number("offset", offset, 0)))
                         .rows();
         return rows.stream()
                 .map(row -> new TierAnswer(
@@ -177,7 +178,7 @@ public class TiersResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "admitOwnPartner", summary = "Admit and authorise a partner")
     @APIResponseSchema(value = AdmissionAnswer.class, responseCode = "202")
     public Response admit(AdmissionRequest request) {
@@ -190,22 +191,22 @@ public class TiersResource {
                 request.days().orElse(PartnerForm.USUAL_DAYS),
                 request.admits().orElse(false),
                 request.details().map(PartnerDetailsBody::details).orElse(PartnerDetails.NONE));
-        return switch (admitting.admit(request.under().orElse(""), form)) {
-            case AdmittingPartners.Admitted admitted ->
-                Answers.accepted(
+        return switch (partnerAdmissionService.admit(request.under().orElse(""), form)) {
+            case PartnerAdmissionService.Admitted admitted ->
+                RestResponses.accepted(
                         new AdmissionAnswer(
                                 List.of(admitted.submission()),
                                 admitted.party(),
                                 admitted.token().map(SecretText::new)),
                         admitted.submission());
-            case AdmittingPartners.NotAdmitted not -> ListAnswer.refused(not.faults());
+            case PartnerAdmissionService.NotAdmitted not -> ListResponse.refused(not.faults());
         };
     }
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.PARTNERS)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "importPartners", summary = "Admit partners from CSV or XLSX", description = """
             The columns are name, login, kind, places, days and admits, and for a brand partner number, contact, \
@@ -215,33 +216,35 @@ public class TiersResource {
             its own key countersigns once for up to 400 new or renewed authorisations, and once for each move to \
             another province.\
             """)
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response take(
             @Parameter(description = UNDER) @QueryParam("under") @DefaultValue("") String under,
             @BeanParam ColumnParameters columns,
             byte[] file) {
-        return ListAnswer.of(importing.take(
+        return ListResponse.of(directImportService.take(
                 columns.in(PartnerImporter.KIND, ImportOptions.of(PartnerImporter.UNDER, under)), file, 0));
     }
 
     @POST
     @Path("{party}/endings")
     @Consumes("application/json")
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(
             operationId = "endPartnership",
             summary = "End a partnership",
             description = "Also of the partners below it.")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response end(@PathParam("party") String party, PartnershipEnd request) {
-        if (ending.concerned(party).isEmpty()) {
-            throw Requests.notFound();
+        if (partnershipEndService.concerned(party).isEmpty()) {
+            throw RequestValidation.notFound();
         }
-        Recorded ended = ending.end(party, request.stockTo().orElse(""));
-        return ended instanceof Recorded.Waiting waiting && waiting.outboxIds().isEmpty()
-                ? Response.accepted(new Submitted(List.of(), Optional.of(0), Optional.empty()))
+        RecordingResult ended =
+                partnershipEndService.end(party, request.stockTo().orElse(""));
+        return ended instanceof RecordingResult.Waiting waiting
+                        && waiting.outboxIds().isEmpty()
+                ? Response.accepted(new SubmissionAccepted(List.of(), Optional.of(0), Optional.empty()))
                         .build()
-                : Answers.recorded(ended);
+                : RestResponses.recorded(ended);
     }
 
     @POST
@@ -253,18 +256,21 @@ public class TiersResource {
             description = "Another administrator must approve it.")
     @APIResponseSchema(value = CodeAccessAsked.class, responseCode = "202")
     public Response share(@PathParam("party") String party) {
-        return Response.accepted(sharing.ask(party).map(CodeAccessAsked::new).orElseThrow(Requests::notFound))
+        return Response.accepted(codeSharingService
+                        .ask(party)
+                        .map(CodeAccessAsked::new)
+                        .orElseThrow(RequestValidation::notFound))
                 .build();
     }
 
     @DELETE
     @Path("{party}/code-access")
     @Allowed(Role.BRAND_ADMIN)
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "endCodeAccess", summary = "Stop a partner's reading of codes")
     public void stopSharing(@PathParam("party") String party) {
-        if (!sharing.stop(party)) {
-            throw Requests.notFound();
+        if (!codeSharingService.stop(party)) {
+            throw RequestValidation.notFound();
         }
     }
 }

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.passport;
 
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.passport.format.DppJson;
-import com.jitrace.app.passport.reading.ReadingPassports;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.passport.reading.PublicPassportService;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -40,7 +40,7 @@ public class DppIdsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "readDPPIdsByProductIds", summary = "Find the passports of products")
     public DppIdPage find(
             ProductIdQuery query,
@@ -50,13 +50,13 @@ public class DppIdsResource {
                     String cursor) {
         List<String> all = query.productIds();
         if (all.isEmpty()) {
-            throw Requests.wrongForm("productIds", "a list with at least one identifier");
+            throw RequestValidation.wrongForm("productIds", "a list with at least one identifier");
         }
-        int from = cursor == null ? 0 : Math.min(all.size(), Slice.number("cursor", cursor, 0));
-        int to = Math.min(all.size(), from + Slice.rows(limit, PRODUCTS_MAX));
+        int from = cursor == null ? 0 : Math.min(all.size(), PageParameters.number("cursor", cursor, 0));
+        int to = Math.min(all.size(), from + PageParameters.rows(limit, PRODUCTS_MAX));
         return new DppIdPage(
                 all.subList(from, to).stream()
-                        .flatMap(id -> reads.find(id, ReadingPassports.NEWEST, "").stream())
+                        .flatMap(id -> reads.find(id, PublicPassportService.NEWEST, "").stream())
                         .map(DppJson::id)
                         .toList(),
                 to < all.size() ? Optional.of(String.valueOf(to)) : Optional.empty());

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.passport;
 
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
@@ -39,7 +39,7 @@ public class DppQuery {
             return Optional.ofNullable(date)
                     .map(typed -> Instant.parse(typed.replace(' ', '+')).toEpochMilli());
         } catch (DateTimeException | ArithmeticException e) {
-            throw Requests.wrongForm("date", "a time like 2027-02-18T09:00:00Z");
+            throw RequestValidation.wrongForm("date", "a time like 2027-02-18T09:00:00Z");
         }
     }
 }

@@ -2,14 +2,14 @@ package com.jitrace.app.web.rest.passport;
 
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.passport.format.DppJson;
-import com.jitrace.app.passport.format.PassportForms;
+import com.jitrace.app.passport.format.PassportFormatWriter;
 import com.jitrace.app.passport.reading.PassportReading;
-import com.jitrace.app.passport.reading.ReadingPassports;
+import com.jitrace.app.passport.reading.PublicPassportService;
 import com.jitrace.app.passport.version.Passport;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.consumer.GuessPrices;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.consumer.GuessProofOfWork;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import jakarta.enterprise.context.Dependent;
@@ -31,16 +31,20 @@ class DppReads {
     static final String CONTENT = "As in EN 18223; the fields depend on the pack";
     static final String FORMS = "compressed (the default) or full, as in EN 18223, or a form of the pack";
 
-    private final PassportForms forms;
-    private final ReadingPassports reading;
-    private final GuessPrices guesses;
+    private final PassportFormatWriter passportFormatWriter;
+    private final PublicPassportService publicPassportService;
+    private final GuessProofOfWork guessProofOfWork;
     private final BaseUrl base;
 
     @Inject
-    DppReads(ReadingPassports reading, GuessPrices guesses, BaseUrl base, PassportForms forms) {
-        this.forms = forms;
-        this.reading = reading;
-        this.guesses = guesses;
+    DppReads(
+            PublicPassportService publicPassportService,
+            GuessProofOfWork guessProofOfWork,
+            BaseUrl base,
+            PassportFormatWriter passportFormatWriter) {
+        this.passportFormatWriter = passportFormatWriter;
+        this.publicPassportService = publicPassportService;
+        this.guessProofOfWork = guessProofOfWork;
         this.base = base;
     }
 
@@ -60,28 +64,28 @@ class DppReads {
     }
 
     private JsonObject inFormOfPack(Passport passport, String form) {
-        List<String> known = forms.of(passport);
+        List<String> known = passportFormatWriter.of(passport);
         if (!known.contains(form)) {
-            throw Requests.wrongForm(
+            throw RequestValidation.wrongForm(
                     "representation",
                     "one of "
                             + Stream.concat(Stream.of("compressed", "full"), known.stream())
                                     .collect(Collectors.joining(", ")));
         }
-        return forms.write(passport, form).orElseThrow(ServiceUnavailableException::new);
+        return passportFormatWriter.write(passport, form).orElseThrow(ServiceUnavailableException::new);
     }
 
     DppJson required(DppQuery query) {
-        return find(query.id(), query.time().orElse(ReadingPassports.NEWEST), query.key())
-                .orElseThrow(Requests::notFound);
+        return find(query.id(), query.time().orElse(PublicPassportService.NEWEST), query.key())
+                .orElseThrow(RequestValidation::notFound);
     }
 
     Optional<DppJson> find(String identifier, long at, String key) {
-        return switch (reading.read(identifier, at, key)) {
+        return switch (publicPassportService.read(identifier, at, key)) {
             case PassportReading.Shown shown -> Optional.of(new DppJson(shown.passport(), base));
             case PassportReading.NoPassport none -> Optional.empty();
             case PassportReading.UnknownCode unknown -> {
-                guesses.unknownCode(unknown.code());
+                guessProofOfWork.unknownCode(unknown.code());
                 yield Optional.empty();
             }
             case PassportReading.KeyRefused refused ->

@@ -1,6 +1,6 @@
 package com.jitrace.app.web.rest.passport;
 
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -42,7 +42,7 @@ public class DppsByDateResource {
             @BeanParam DppQuery query,
             @QueryParam("representation") @Parameter(description = DppReads.FORMS) @Nullable String representation) {
         if (query.time().isEmpty()) {
-            throw Requests.missing("date");
+            throw RequestValidation.missing("date");
         }
         return reads.answer(query, representation);
     }

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.passport;
 
-import com.jitrace.app.passport.reading.ReadingPassports;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.passport.reading.PublicPassportService;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -36,7 +36,7 @@ public class DppsResource {
     private DppReads reads;
 
     @Inject
-    private ReadingPassports reading;
+    private PublicPassportService publicPassportService;
 
     @GET
     @Operation(operationId = "readDPPById", summary = "Read a passport", description = """
@@ -74,7 +74,7 @@ public class DppsResource {
     public Response element(
             @BeanParam DppQuery query,
             @PathParam("path") @Parameter(description = "Like $.hasBatteryMass.value") String path) {
-        return Response.ok(reads.required(query).element(path).orElseThrow(Requests::notFound))
+        return Response.ok(reads.required(query).element(path).orElseThrow(RequestValidation::notFound))
                 .build();
     }
 
@@ -87,7 +87,7 @@ public class DppsResource {
     @APIResponseSchema(value = PassportRevision[].class, responseCode = "200")
     @APIResponse(responseCode = "403", ref = "OtherProblem")
     public Response versions(@BeanParam DppQuery query) {
-        return Response.ok(reading.history(reads.required(query).passport()).stream()
+        return Response.ok(publicPassportService.history(reads.required(query).passport()).stream()
                         .map(one -> new PassportRevision(
                                 Instant.ofEpochMilli(one.writtenAt()).toString(),
                                 one.granularity().id()))
@@ -105,7 +105,7 @@ public class DppsResource {
     @APIResponse(responseCode = "403", ref = "OtherProblem")
     public Response proofs(@BeanParam DppQuery query) {
         return Response.ok(reads.required(query).passport().layers().stream()
-                        .map(layer -> PassportProof.of(layer, reading.proof(layer)))
+                        .map(layer -> PassportProof.of(layer, publicPassportService.proof(layer)))
                         .toList())
                 .build();
     }

@@ -1,19 +1,19 @@
 package com.jitrace.app.web.rest.passport;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.passport.format.PassportChange;
-import com.jitrace.app.passport.reading.ListingPassports;
 import com.jitrace.app.passport.reading.OwnPassport;
+import com.jitrace.app.passport.reading.PassportListService;
 import com.jitrace.app.passport.version.PassportDraft;
-import com.jitrace.app.passport.writing.PassportOutcome;
-import com.jitrace.app.passport.writing.WritingPassports;
+import com.jitrace.app.passport.writing.PassportResult;
+import com.jitrace.app.passport.writing.PassportService;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -51,44 +51,44 @@ public class PassportDraftsResource {
 
     public record DraftSaved(
             @Schema(description = "What would stop its publication")
-            List<Answers.Fault> problems) {
-        static DraftSaved of(PassportOutcome.Drafted drafted) {
+            List<RestResponses.Fault> problems) {
+        static DraftSaved of(PassportResult.Drafted drafted) {
             return new DraftSaved(drafted.problems().stream()
-                    .map(one -> new Answers.Fault(one.field(), one.code(), one.in(Texts.in(Language.ENGLISH))))
+                    .map(one -> new RestResponses.Fault(one.field(), one.code(), one.in(Texts.in(Language.ENGLISH))))
                     .toList());
         }
     }
 
     @Inject
-    private WritingPassports writing;
+    private PassportService passportService;
 
     @Inject
-    private ListingPassports listing;
+    private PassportListService passportListService;
 
     @GET
     @Operation(operationId = "listPassportDrafts", summary = "List drafts, newest first")
     @APIResponseSchema(value = PassportsResource.PassportSummary[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
+    public Response all(@BeanParam PageParameters slice) {
         return slice.list(
-                ListingPassports.ROWS_MAX,
-                offset -> listing.drafts(offset, ListingPassports.ROWS_MAX),
+                PassportListService.ROWS_MAX,
+                offset -> passportListService.drafts(offset, PassportListService.ROWS_MAX),
                 row -> PassportsResource.PassportSummary.of(row, Map.of()));
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CATALOGUE)
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @Operation(operationId = "savePassportDraft", summary = "Replace a passport's draft")
     @APIResponseSchema(value = DraftSaved.class, responseCode = "200")
     public Response save(PassportDraftRequest request) {
-        return PassportsResource.answer(writing.draft(
+        return PassportsResource.answer(passportService.draft(
                 request.pack().orElse(""), PassportChange.of(request.subject(), request.values()), Language.ENGLISH));
     }
 
     @POST
     @Path("publications")
     @Consumes("application/json")
-    @NeedsScope(Scope.CATALOGUE)
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @Operation(operationId = "publishPassportDraft", summary = "Publish a draft")
     @APIResponseSchema(value = PassportsResource.PassportsWritten.class, responseCode = "202")
     @APIResponse(
@@ -99,9 +99,11 @@ public class PassportDraftsResource {
                             mediaType = "application/json",
                             schema = @Schema(implementation = PassportsResource.PassportsWritten.class)))
     public Response publish(DraftPublicationRequest request) {
-        PassportDraft draft =
-                listing.find(request.subject(), "").flatMap(OwnPassport::draft).orElseThrow(Requests::notFound);
-        return PassportsResource.answer(
-                writing.publish(draft.pack(), PassportChange.of(request.subject(), draft.values()), Language.ENGLISH));
+        PassportDraft draft = passportListService
+                .find(request.subject(), "")
+                .flatMap(OwnPassport::draft)
+                .orElseThrow(RequestValidation::notFound);
+        return PassportsResource.answer(passportService.publish(
+                draft.pack(), PassportChange.of(request.subject(), draft.values()), Language.ENGLISH));
     }
 }

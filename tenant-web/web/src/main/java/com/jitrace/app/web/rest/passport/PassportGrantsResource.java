@@ -3,11 +3,11 @@ package com.jitrace.app.web.rest.passport;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.passport.grant.GrantingPassportAccess;
 import com.jitrace.app.passport.grant.PassportGrant;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.passport.grant.PassportGrantService;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -66,16 +66,16 @@ public class PassportGrantsResource {
     }
 
     @Inject
-    private GrantingPassportAccess granting;
+    private PassportGrantService passportGrantService;
 
     @GET
     @Operation(operationId = "listPassportGrants", summary = "List the grants in force")
     @APIResponseSchema(value = PassportGrantAnswer[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
+    public Response all(@BeanParam PageParameters slice) {
         return slice.list(
-                GrantingPassportAccess.ROWS_MAX,
-                offset -> granting.list("", offset),
-                grant -> PassportGrantAnswer.of(grant, granting.isSuspended(grant), Optional.empty()));
+                PassportGrantService.ROWS_MAX,
+                offset -> passportGrantService.list("", offset),
+                grant -> PassportGrantAnswer.of(grant, passportGrantService.isSuspended(grant), Optional.empty()));
     }
 
     @POST
@@ -83,14 +83,14 @@ public class PassportGrantsResource {
     @Operation(operationId = "grantPassportAccess", summary = "Grant access to closed fields")
     @APIResponseSchema(value = PassportGrantAnswer.class, responseCode = "201")
     public Response grant(PassportGrantRequest request) {
-        return switch (granting.grant(
+        return switch (passportGrantService.grant(
                 request.holder(), request.audience(), request.subject().orElse(""), request.days())) {
-            case GrantingPassportAccess.Granted granted ->
+            case PassportGrantService.Granted granted ->
                 Response.status(Response.Status.CREATED)
                         .entity(PassportGrantAnswer.of(
                                 granted.grant(), false, Optional.of(new SecretText(granted.key()))))
                         .build();
-            case GrantingPassportAccess.NotGranted not -> ListAnswer.refused(not.faults());
+            case PassportGrantService.NotGranted not -> ListResponse.refused(not.faults());
         };
     }
 
@@ -98,8 +98,8 @@ public class PassportGrantsResource {
     @Path("{id}/confirmations")
     @Operation(operationId = "confirmPassportGrant", summary = "Take a suspended grant over")
     public void confirm(@PathParam("id") String id) {
-        if (!granting.confirm(id)) {
-            throw Requests.notFound();
+        if (!passportGrantService.confirm(id)) {
+            throw RequestValidation.notFound();
         }
     }
 
@@ -107,8 +107,8 @@ public class PassportGrantsResource {
     @Path("{id}")
     @Operation(operationId = "revokePassportGrant", summary = "Revoke a grant")
     public void revoke(@PathParam("id") String id) {
-        if (!granting.revoke(id)) {
-            throw Requests.notFound();
+        if (!passportGrantService.revoke(id)) {
+            throw RequestValidation.notFound();
         }
     }
 }

@@ -3,9 +3,9 @@ package com.jitrace.app.web.rest.passport;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.passport.author.PassportPermit;
-import com.jitrace.app.passport.author.PermittingPassportValues;
+import com.jitrace.app.passport.author.PassportPermitService;
 import com.jitrace.app.table.FieldFault;
-import com.jitrace.app.web.rest.ListAnswer;
+import com.jitrace.app.web.rest.ListResponse;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -37,12 +37,12 @@ public class PassportPermitsResource {
             Optional<Boolean> modelsAndLots) {}
 
     @Inject
-    private PermittingPassportValues permitting;
+    private PassportPermitService passportPermitService;
 
     @GET
     @Operation(operationId = "listPassportPermits", summary = "List what partners may write")
     public List<PermittedFields> all() {
-        return permitting.all().stream()
+        return passportPermitService.all().stream()
                 .map(one ->
                         new PermittedFields(one.party(), one.pack(), one.fields(), Optional.of(one.modelsAndLots())))
                 .toList();
@@ -53,11 +53,11 @@ public class PassportPermitsResource {
     @Operation(operationId = "permitPassportValues", summary = "Set the fields that a partner may write")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response permit(PermittedFields request) {
-        List<FieldFault> faults = permitting.permit(new PassportPermit(
+        List<FieldFault> faults = passportPermitService.permit(new PassportPermit(
                 request.party(),
                 request.pack(),
                 request.fields(),
                 request.modelsAndLots().orElse(false)));
-        return faults.isEmpty() ? Response.noContent().build() : ListAnswer.refused(faults);
+        return faults.isEmpty() ? Response.noContent().build() : ListResponse.refused(faults);
     }
 }

@@ -2,28 +2,28 @@ package com.jitrace.app.web.rest.passport;
 
 import com.jitrace.app.extension.DeclaredPassport;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.passport.format.PassportChange;
 import com.jitrace.app.passport.format.PassportFile;
-import com.jitrace.app.passport.reading.ListingPassports;
-import com.jitrace.app.passport.reading.MakingRegistryFiles;
 import com.jitrace.app.passport.reading.OwnPassport;
+import com.jitrace.app.passport.reading.PassportListService;
+import com.jitrace.app.passport.reading.RegistryFileService;
 import com.jitrace.app.passport.version.PassportDraft;
 import com.jitrace.app.passport.writing.PassportImporter;
-import com.jitrace.app.passport.writing.PassportOutcome;
-import com.jitrace.app.passport.writing.WritingPassports;
-import com.jitrace.app.table.ListOutcome;
+import com.jitrace.app.passport.writing.PassportResult;
+import com.jitrace.app.passport.writing.PassportService;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Sentence;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Note;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.NoteResponse;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import com.jitrace.spi.PassportField;
@@ -75,7 +75,7 @@ public class PassportsResource {
     public record PassportsWritten(
             int versions,
             List<Long> submissions,
-            Optional<List<Note>> notes,
+            Optional<List<NoteResponse>> notes,
 
             @Schema(description = "Places in the document whose values were not taken")
             Optional<List<String>> unused,
@@ -102,7 +102,7 @@ public class PassportsResource {
 
             @Schema(description = "The partner that wrote the newest version")
             Optional<String> writtenBy) {
-        static PassportSummary of(ListingPassports.PassportRow row, Map<String, Integer> missing) {
+        static PassportSummary of(PassportListService.PassportRow row, Map<String, Integer> missing) {
             return new PassportSummary(
                     row.gtin(),
                     row.granularity().id(),
@@ -168,16 +168,16 @@ public class PassportsResource {
             Optional<String> batchIdentifier) {}
 
     @Inject
-    private ImportingAtOnce importing;
+    private DirectImportService directImportService;
 
     @Inject
-    private WritingPassports writing;
+    private PassportService passportService;
 
     @Inject
-    private ListingPassports listing;
+    private PassportListService passportListService;
 
     @Inject
-    private MakingRegistryFiles registry;
+    private RegistryFileService registryFileService;
 
     @Inject
     private DppReads reads;
@@ -187,14 +187,15 @@ public class PassportsResource {
     @APIResponseSchema(value = PassportSummary[].class, responseCode = "200")
     public Response all(
             @Parameter(description = "Part of a product's name or GTIN") @QueryParam("q") @DefaultValue("") String text,
-            @BeanParam Slice slice) {
-        List<ListingPassports.PassportRow> rows = slice.read(
-                ListingPassports.ROWS_MAX,
-                offset -> listing.page(new ListQuery(text, "", false, 1, ListingPassports.ROWS_MAX, offset))
+            @BeanParam PageParameters slice) {
+        List<PassportListService.PassportRow> rows = slice.read(
+                PassportListService.ROWS_MAX,
+                offset -> passportListService
+                        .page(new ListQuery(text, "", false, 1, PassportListService.ROWS_MAX, offset))
                         .rows());
-        Map<String, Integer> missing = listing.missing(rows);
+        Map<String, Integer> missing = passportListService.missing(rows);
         return slice.answer(
-                ListingPassports.ROWS_MAX,
+                PassportListService.ROWS_MAX,
                 rows.stream().map(row -> PassportSummary.of(row, missing)).toList(),
                 rows.size());
     }
@@ -204,7 +205,7 @@ public class PassportsResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @Operation(operationId = "listPassportFields", summary = "List the fields of passports")
     public List<PassportFieldAnswer> fields() {
-        return writing.types().stream()
+        return passportService.types().stream()
                 .flatMap(declared ->
                         declared.type().fields().stream().map(field -> PassportFieldAnswer.of(declared, field)))
                 .toList();
@@ -217,7 +218,7 @@ public class PassportsResource {
     public OwnPassportAnswer values(
             @Parameter(required = true, description = SUBJECT) @QueryParam("subject") @DefaultValue("")
                     String subject) {
-        OwnPassport passport = listing.find(subject, "").orElseThrow(Requests::notFound);
+        OwnPassport passport = passportListService.find(subject, "").orElseThrow(RequestValidation::notFound);
         return new OwnPassportAnswer(
                 passport.own(),
                 passport.inherited(),
@@ -249,13 +250,16 @@ public class PassportsResource {
             @Parameter(required = true, description = SUBJECT) @QueryParam("subject") @DefaultValue("") String subject,
             @Parameter(description = DppReads.FORMS) @QueryParam("representation") @Nullable String representation) {
         return reads.answer(
-                listing.find(subject, "").flatMap(OwnPassport::passport).orElseThrow(Requests::notFound),
+                passportListService
+                        .find(subject, "")
+                        .flatMap(OwnPassport::passport)
+                        .orElseThrow(RequestValidation::notFound),
                 representation);
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CATALOGUE)
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
     @Operation(operationId = "writePassport", summary = "Write a passport's next version", description = """
             - An omitted field keeps its value, and an empty one is cleared. `GET /passports/fields` lists the \
@@ -276,7 +280,7 @@ public class PassportsResource {
             content =
                     @Content(mediaType = "application/json", schema = @Schema(implementation = PassportsWritten.class)))
     public Response write(PassportRequest request) {
-        return answer(writing.write(
+        return answer(passportService.write(
                 request.pack().orElse(""),
                 new PassportChange(0, request.subject(), request.values().orElse(Map.of()), request.archived()),
                 Language.ENGLISH));
@@ -285,8 +289,14 @@ public class PassportsResource {
     @POST
     @Path("imports")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK, "application/ld+json", "application/json"})
-    @NeedsScope(Scope.CATALOGUE)
+    @Consumes({
+        "text/csv",
+        RequestValidation.WORKBOOK,
+        RequestValidation.BINARY_WORKBOOK,
+        "application/ld+json",
+        "application/json"
+    })
+    @NeedsScope(ApiKeyScope.CATALOGUE)
     @BodyLimit(mebibytes = 10)
     @Operation(operationId = "importPassports", summary = "Import passports from CSV, XLSX or JSON", description = """
             A table has the columns gtin, lot, code and the fields' ids. JSON is one passport of EN 18223.
@@ -312,19 +322,19 @@ public class PassportsResource {
                     @DefaultValue("")
                     String subject,
             @Parameter(description = PACK) @QueryParam("pack") @DefaultValue("") String pack) {
-        ImportingAtOnce.Imported imported = importing.take(
+        DirectImportService.Imported imported = directImportService.take(
                 columns.in(PassportImporter.KIND, PassportImporter.options(pack, subject, Language.ENGLISH)),
                 file,
                 PassportImporter.PORTION_ROWS_MAX);
         return switch (imported.outcome()) {
-            case ListOutcome.NotStored not ->
-                ListAnswer.refused(
+            case SaveResult.NotStored not ->
+                ListResponse.refused(
                         PassportFile.isDocument(file)
                                 ? not.faults().stream()
                                         .map(fault -> fault.inLine(0))
                                         .toList()
                                 : not.faults());
-            case ListOutcome.Stored stored ->
+            case SaveResult.Stored stored ->
                 answer(
                         stored.added() + stored.changed(),
                         stored.submissions(),
@@ -336,23 +346,23 @@ public class PassportsResource {
     @POST
     @Path("registry-files")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(operationId = "makeRegistryFile", summary = "Make a file for the EU's registry")
     @APIResponseSchema(value = RegistryEntry[].class, responseCode = "200")
     public Response registryFile(RegistryFileRequest request) {
-        return switch (registry.make(request.subjects())) {
-            case MakingRegistryFiles.RegistryFile file ->
+        return switch (registryFileService.make(request.subjects())) {
+            case RegistryFileService.RegistryFile file ->
                 Response.ok(file.entries()).build();
-            case MakingRegistryFiles.NoRegistryFile none -> ListAnswer.refused(none.faults());
+            case RegistryFileService.NoRegistryFile none -> ListResponse.refused(none.faults());
         };
     }
 
-    static Response answer(PassportOutcome outcome) {
+    static Response answer(PassportResult outcome) {
         return switch (outcome) {
-            case PassportOutcome.Drafted drafted ->
+            case PassportResult.Drafted drafted ->
                 Response.ok(PassportDraftsResource.DraftSaved.of(drafted)).build();
-            case PassportOutcome.NotWritten not -> ListAnswer.refused(not.faults());
-            case PassportOutcome.Written written ->
+            case PassportResult.NotWritten not -> ListResponse.refused(not.faults());
+            case PassportResult.Written written ->
                 answer(
                         written.versions(),
                         written.submission().stream().toList(),
@@ -366,15 +376,15 @@ public class PassportsResource {
         PassportsWritten body = new PassportsWritten(
                 versions,
                 submissions,
-                Note.of(notes.stream().filter(unused.negate()).toList()),
-                Answers.unlessEmpty(notes.stream()
+                NoteResponse.of(notes.stream().filter(unused.negate()).toList()),
+                RestResponses.unlessEmpty(notes.stream()
                         .filter(unused)
                         .map(note -> note.arguments().getFirst())
                         .toList()),
                 job);
         if (job.isPresent()) {
-            return Answers.started(body, job.get());
+            return RestResponses.started(body, job.get());
         }
-        return submissions.isEmpty() ? Response.ok(body).build() : Answers.accepted(body, submissions.getFirst());
+        return submissions.isEmpty() ? Response.ok(body).build() : RestResponses.accepted(body, submissions.getFirst());
     }
 }

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.rest.people;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
+import com.jitrace.app.organisation.account.ApiKeyService;
 import com.jitrace.app.organisation.account.KeyRequest;
-import com.jitrace.app.organisation.account.ManagingKeys;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.validation.constraints.Max;
@@ -34,7 +34,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
 public class ApiKeysResource {
     public record ApiKeyRequest(
-            @Schema(type = SchemaType.ARRAY, implementation = Scope.class)
+            @Schema(type = SchemaType.ARRAY, implementation = ApiKeyScope.class)
             List<String> scopes,
 
             @Schema(description = "1 to 120 characters, to recognise it")
@@ -48,12 +48,12 @@ public class ApiKeysResource {
             SecretText key) {}
 
     @Inject
-    private ManagingKeys keys;
+    private ApiKeyService apiKeyService;
 
     @GET
     @Operation(operationId = "listApiKeys", summary = "List one's own API keys")
-    public List<ApiKeyAnswer> own() {
-        return keys.own().stream().map(ApiKeyAnswer::of).toList();
+    public List<ApiKeyResponse> own() {
+        return apiKeyService.own().stream().map(ApiKeyResponse::of).toList();
     }
 
     @POST
@@ -62,15 +62,17 @@ public class ApiKeysResource {
     @APIResponseSchema(value = NewApiKey.class, responseCode = "201")
     public Response create(ApiKeyRequest request) {
         try {
-            Set<Scope> scopes = request.scopes().stream().map(Scope::valueOf).collect(Collectors.toSet());
-            return keys.create(new KeyRequest(request.label(), scopes, Duration.ofDays(request.days())))
+            Set<ApiKeyScope> scopes =
+                    request.scopes().stream().map(ApiKeyScope::valueOf).collect(Collectors.toSet());
+            return apiKeyService
+                    .create(new KeyRequest(request.label(), scopes, Duration.ofDays(request.days())))
                     .map(ApiKeysResource::created)
-                    .orElseThrow(() -> Requests.refuse("TOO_MANY_KEYS", "Revoke a key you do not use first."));
+                    .orElseThrow(() -> RequestValidation.refuse("TOO_MANY_KEYS", "Revoke a key you do not use first."));
         } catch (IllegalArgumentException bad) {
-            throw Requests.refuse(
+            throw RequestValidation.refuse(
                     "KEY_FORM",
-                    "A key has a label, scopes out of " + List.of(Scope.values()) + " and up to " + KeyRequest.DAYS_MAX
-                            + " days.");
+                    "A key has a label, scopes out of " + List.of(ApiKeyScope.values()) + " and up to "
+                            + KeyRequest.DAYS_MAX + " days.");
         }
     }
 
@@ -78,8 +80,8 @@ public class ApiKeysResource {
     @Path("{id}")
     @Operation(operationId = "revokeOwnApiKey", summary = "Revoke one's own API key")
     public void revokeOwn(@PathParam("id") String id) {
-        if (!keys.revokeOwn(id)) {
-            throw Requests.notFound();
+        if (!apiKeyService.revokeOwn(id)) {
+            throw RequestValidation.notFound();
         }
     }
 
@@ -91,7 +93,7 @@ public class ApiKeysResource {
             description = "The old key ends within 7 days.")
     @APIResponseSchema(value = NewApiKey.class, responseCode = "201")
     public Response rotate(@PathParam("id") String id) {
-        return keys.rotate(id).map(ApiKeysResource::created).orElseThrow(Requests::notFound);
+        return apiKeyService.rotate(id).map(ApiKeysResource::created).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
@@ -102,8 +104,8 @@ public class ApiKeysResource {
             summary = "Revoke any API key of the organisation",
             description = "For administrators.")
     public void revokeAny(@PathParam("id") String id) {
-        if (!keys.revokeAny(id)) {
-            throw Requests.notFound();
+        if (!apiKeyService.revokeAny(id)) {
+            throw RequestValidation.notFound();
         }
     }
 

@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.people;
 
-import com.jitrace.app.organisation.account.Invitations;
-import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.organisation.account.InvitationService;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -36,7 +36,7 @@ public class InvitationsResource {
             @Schema(description = "Its sign-in name") String login) {}
 
     @Inject
-    private Invitations invitations;
+    private InvitationService invitationService;
 
     @Inject
     private AnonymousRateLimits rateLimits;
@@ -55,13 +55,13 @@ public class InvitationsResource {
             return RestProblems.response(
                     new Problem(TOO_MANY, "TOO_MANY", "Too many tries", "Wait " + wait + " seconds, then try again."));
         }
-        Invitations.Acceptance outcome = invitations.accept(request.token(), request.password());
-        if (outcome instanceof Invitations.NotJoined not) {
-            return Answers.refused(
-                    "NOT_JOINED", "Nothing was opened", List.of(Answers.Fault.of("invitation", not.code())));
+        InvitationService.Acceptance outcome = invitationService.accept(request.token(), request.password());
+        if (outcome instanceof InvitationService.NotJoined not) {
+            return RestResponses.refused(
+                    "NOT_JOINED", "Nothing was opened", List.of(RestResponses.Fault.of("invitation", not.code())));
         }
         return Response.status(Response.Status.CREATED)
-                .entity(new OpenedAccount(((Invitations.Joined) outcome).login()))
+                .entity(new OpenedAccount(((InvitationService.Joined) outcome).login()))
                 .build();
     }
 }

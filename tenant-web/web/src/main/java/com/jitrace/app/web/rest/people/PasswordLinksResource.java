@@ -1,11 +1,11 @@
 package com.jitrace.app.web.rest.people;
 
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.HelpingWithPasswords;
+import com.jitrace.app.organisation.account.PasswordResetService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
@@ -35,7 +35,7 @@ public class PasswordLinksResource {
             boolean pending) {}
 
     @Inject
-    private HelpingWithPasswords helping;
+    private PasswordResetService passwordResetService;
 
     @POST
     @Path("accounts/{id}")
@@ -43,7 +43,7 @@ public class PasswordLinksResource {
     @Operation(operationId = "createPasswordLink", summary = "Create a password link for a colleague")
     @APIResponseSchema(value = PasswordLinkAnswer.class, responseCode = "201")
     public Response helpColleague(@PathParam("id") String id) {
-        return answer(helping.helpColleague(id));
+        return answer(passwordResetService.helpColleague(id));
     }
 
     @POST
@@ -54,7 +54,7 @@ public class PasswordLinksResource {
             summary = "Create a password link for an only administrator")
     @APIResponseSchema(value = PasswordLinkAnswer.class, responseCode = "201")
     public Response helpLastAdministrator(@PathParam("id") String id) {
-        return answer(helping.helpLastAdministrator(Requests.organisation(id)));
+        return answer(passwordResetService.helpLastAdministrator(RequestValidation.organisation(id)));
     }
 
     @POST
@@ -63,20 +63,22 @@ public class PasswordLinksResource {
     @Operation(operationId = "confirmPasswordLink", summary = "Confirm another operator's link")
     @APIResponse(responseCode = "204", description = "The link works now")
     public Response confirm(@PathParam("id") String id) {
-        return helping.confirm(id)
-                .map(code ->
-                        Answers.refused("NO_LINK", "No link was confirmed", List.of(Answers.Fault.of("account", code))))
+        return passwordResetService
+                .confirm(id)
+                .map(code -> RestResponses.refused(
+                        "NO_LINK", "No link was confirmed", List.of(RestResponses.Fault.of("account", code))))
                 .orElseGet(() -> Response.noContent().build());
     }
 
-    private static Response answer(HelpingWithPasswords.Help help) {
-        if (help instanceof HelpingWithPasswords.NoLink not) {
+    private static Response answer(PasswordResetService.Help help) {
+        if (help instanceof PasswordResetService.NoLink not) {
             if (not.code().equals("team.unknown")) {
-                throw Requests.notFound();
+                throw RequestValidation.notFound();
             }
-            return Answers.refused("NO_LINK", "No link was made", List.of(Answers.Fault.of("account", not.code())));
+            return RestResponses.refused(
+                    "NO_LINK", "No link was made", List.of(RestResponses.Fault.of("account", not.code())));
         }
-        HelpingWithPasswords.Link link = (HelpingWithPasswords.Link) help;
+        PasswordResetService.Link link = (PasswordResetService.Link) help;
         return Response.status(Response.Status.CREATED)
                 .entity(new PasswordLinkAnswer(
                         link.login(), new SecretText("/console/password.xhtml?token=" + link.token()), link.pending()))

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.people;
 
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.ManagingKeys;
+import com.jitrace.app.organisation.account.ApiKeyService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Team;
+import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.credential.SecretText;
-import com.jitrace.app.web.rest.Answers;
 import com.jitrace.app.web.rest.HasAlternatives;
 import com.jitrace.app.web.rest.MailFields;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -78,18 +78,19 @@ public class PeopleResource {
             @Schema(description = "A person's name; empty for the installation, whose invitations cannot be withdrawn")
             String invitedBy) {}
 
-    public record AccessAnswer(List<PersonAnswer> people, List<OpenInvitation> invitations, List<ApiKeyAnswer> keys) {}
+    public record AccessAnswer(
+            List<PersonAnswer> people, List<OpenInvitation> invitations, List<ApiKeyResponse> keys) {}
 
     @Inject
-    private Team team;
+    private TeamService teamService;
 
     @Inject
-    private ManagingKeys keys;
+    private ApiKeyService apiKeyService;
 
     @GET
     @Operation(operationId = "listPeople", summary = "List the organisation's people")
     public List<PersonAnswer> members() {
-        return team.members().stream()
+        return teamService.members().stream()
                 .map(member -> new PersonAnswer(
                         member.id(),
                         member.login(),
@@ -110,7 +111,7 @@ public class PeopleResource {
             content = @Content(schema = @Schema(implementation = PersonInvited.class)))
     @APIResponse(responseCode = "204", description = "With mail: the link is sent by mail, and the answer has no token")
     public Response invite(PersonInvitation request) {
-        return answer(team.invite(request.login(), request.name(), roles(request.roles()), request.recipient()));
+        return answer(teamService.invite(request.login(), request.name(), roles(request.roles()), request.recipient()));
     }
 
     @DELETE
@@ -118,7 +119,7 @@ public class PeopleResource {
     @Operation(operationId = "withdrawInvitation", summary = "Withdraw an invitation")
     @APIResponse(responseCode = "204", description = "Withdrawn")
     public Response withdraw(@PathParam("login") String login) {
-        return answer(team.withdraw(login));
+        return answer(teamService.withdraw(login));
     }
 
     @GET
@@ -128,13 +129,13 @@ public class PeopleResource {
             summary = "List all that can act for the organisation",
             description = "People, open invitations and API keys; for administrators.")
     public AccessAnswer access() {
-        List<OpenInvitation> invitations = team.expected().stream()
+        List<OpenInvitation> invitations = teamService.expected().stream()
                 .map(one -> new OpenInvitation(one.login(), byName(one.roles()), one.until(), one.invitedBy()))
                 .toList();
         return new AccessAnswer(
                 members(),
                 invitations,
-                keys.ofOrganisation().stream().map(ApiKeyAnswer::of).toList());
+                apiKeyService.ofOrganisation().stream().map(ApiKeyResponse::of).toList());
     }
 
     @POST
@@ -143,7 +144,7 @@ public class PeopleResource {
     @Operation(operationId = "changeRoles", summary = "Change a person's roles")
     @APIResponse(responseCode = "204", description = "Changed")
     public Response changeRoles(@PathParam("id") String id, PersonRoles request) {
-        return answer(team.changeRoles(id, roles(request.roles())));
+        return answer(teamService.changeRoles(id, roles(request.roles())));
     }
 
     @POST
@@ -151,7 +152,7 @@ public class PeopleResource {
     @Operation(operationId = "disablePerson", summary = "Disable an account")
     @APIResponse(responseCode = "204", description = "Disabled")
     public Response disable(@PathParam("id") String id) {
-        return answer(team.disable(id));
+        return answer(teamService.disable(id));
     }
 
     @POST
@@ -159,7 +160,7 @@ public class PeopleResource {
     @Operation(operationId = "enablePerson", summary = "Enable an account again")
     @APIResponse(responseCode = "204", description = "Enabled")
     public Response enable(@PathParam("id") String id) {
-        return answer(team.enable(id));
+        return answer(teamService.enable(id));
     }
 
     @POST
@@ -167,7 +168,7 @@ public class PeopleResource {
     @Operation(operationId = "appointAdministrator", summary = "Appoint a partner's administrator")
     @APIResponse(responseCode = "204", description = "Appointed")
     public Response appoint(@PathParam("id") String id) {
-        return answer(team.appoint(id, true));
+        return answer(teamService.appoint(id, true));
     }
 
     @DELETE
@@ -175,7 +176,7 @@ public class PeopleResource {
     @Operation(operationId = "endAppointment", summary = "End that appointment")
     @APIResponse(responseCode = "204", description = "Ended")
     public Response endAppointment(@PathParam("id") String id) {
-        return answer(team.appoint(id, false));
+        return answer(teamService.appoint(id, false));
     }
 
     @POST
@@ -183,14 +184,14 @@ public class PeopleResource {
     @Operation(operationId = "erasePerson", summary = "Erase a disabled account")
     @APIResponse(responseCode = "204", description = "Erased")
     public Response erase(@PathParam("id") String id) {
-        return answer(team.erase(id));
+        return answer(teamService.erase(id));
     }
 
     private static Set<Role> roles(List<String> names) {
         try {
             return names.stream().map(Role::valueOf).collect(Collectors.toSet());
         } catch (IllegalArgumentException bad) {
-            throw Requests.refuse("ROLE", "The roles are " + List.of(Role.values()) + ".");
+            throw RequestValidation.refuse("ROLE", "The roles are " + List.of(Role.values()) + ".");
         }
     }
 
@@ -198,14 +199,15 @@ public class PeopleResource {
         return roles.stream().sorted(Comparator.comparing(Role::name)).toList();
     }
 
-    private static Response answer(Team.Change change) {
-        if (change instanceof Team.NotDone not) {
+    private static Response answer(TeamService.Change change) {
+        if (change instanceof TeamService.NotDone not) {
             if (not.code().equals("team.unknown")) {
-                throw Requests.notFound();
+                throw RequestValidation.notFound();
             }
-            return Answers.refused("NOT_DONE", "Nothing changed", List.of(Answers.Fault.of("account", not.code())));
+            return RestResponses.refused(
+                    "NOT_DONE", "Nothing changed", List.of(RestResponses.Fault.of("account", not.code())));
         }
-        return change instanceof Team.Invited invited
+        return change instanceof TeamService.Invited invited
                 ? Response.status(Response.Status.CREATED)
                         .entity(new PersonInvited(new SecretText(invited.token())))
                         .build()

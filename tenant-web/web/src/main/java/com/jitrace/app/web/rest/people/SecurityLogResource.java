@@ -1,9 +1,9 @@
 package com.jitrace.app.web.rest.people;
 
 import com.jitrace.app.organisation.account.Allowed;
-import com.jitrace.app.organisation.account.ReadingSecurityLog;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLogService;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.bind.Jsonb;
@@ -67,20 +67,22 @@ public class SecurityLogResource {
     }
 
     @Inject
-    private ReadingSecurityLog log;
+    private SecurityLogService securityLogService;
 
     @GET
     @Operation(
             operationId = "searchSecurityLog",
             summary = "Search the security log",
-            description = "Newest first, " + ReadingSecurityLog.ROWS_MAX + " in an answer.")
+            description = "Newest first, " + SecurityLogService.ROWS_MAX + " in an answer.")
     public List<SecurityLogEntry> search(
             @QueryParam("q") @DefaultValue("") @Parameter(description = "Part of a name, subject or address")
                     String words,
             @QueryParam("kind") @DefaultValue("") @Parameter(description = "Only entries of this kind") String kind,
             @QueryParam("before") @Parameter(description = "Only entries that are older than the one with this id")
                     long before) {
-        return log.find(words, kind, before > 0 ? before : Long.MAX_VALUE, ReadingSecurityLog.ROWS_MAX).stream()
+        return securityLogService
+                .find(words, kind, before > 0 ? before : Long.MAX_VALUE, SecurityLogService.ROWS_MAX)
+                .stream()
                 .map(SecurityLogEntry::of)
                 .toList();
     }
@@ -94,7 +96,7 @@ public class SecurityLogResource {
             description = "Oldest first, one SecurityLogEntry as JSON in each line",
             content = @Content(mediaType = "application/jsonl"))
     public Response export() {
-        Iterable<List<SecurityEvent>> portions = log.all();
+        Iterable<List<SecurityEvent>> portions = securityLogService.all();
         StreamingOutput lines = out -> {
             for (List<SecurityEvent> portion : portions) {
                 for (SecurityEvent event : portion) {

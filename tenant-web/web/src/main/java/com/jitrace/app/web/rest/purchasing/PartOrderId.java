@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.purchasing;
 
 import com.jitrace.app.supply.purchasing.PartOrder;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -20,7 +20,7 @@ final class PartOrderId {
         try {
             return PartOrder.Key.read(new String(Base64.getUrlDecoder().decode(id), StandardCharsets.UTF_8));
         } catch (IllegalArgumentException notBase64) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
     }
 }

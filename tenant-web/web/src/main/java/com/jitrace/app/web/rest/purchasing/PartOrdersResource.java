@@ -2,14 +2,14 @@ package com.jitrace.app.web.rest.purchasing;
 
 import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.supply.purchasing.OrderLinkService;
-import com.jitrace.app.supply.purchasing.OrderingParts;
 import com.jitrace.app.supply.purchasing.PartOrder;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.supply.purchasing.PartOrderService;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -65,7 +65,7 @@ public class PartOrdersResource {
             @Schema(description = "Milliseconds since 1970") long expires) {}
 
     @Inject
-    private OrderingParts ordering;
+    private PartOrderService partOrderService;
 
     @Inject
     private OrderLinkService links;
@@ -75,7 +75,7 @@ public class PartOrdersResource {
 
     @POST
     @Path("{id}/links")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "createPartOrderLink",
             summary = "Make the link with which a supplier sends its sheets",
@@ -84,7 +84,7 @@ public class PartOrdersResource {
         return links.create(PartOrderId.key(id))
                 .map(link -> new PartOrderLink(
                         new SecretText(base.value() + link.path().reveal()), link.expires()))
-                .orElseThrow(Requests::notFound);
+                .orElseThrow(RequestValidation::notFound);
     }
 
     @GET
@@ -93,8 +93,8 @@ public class PartOrdersResource {
             operationId = "listPartOrders",
             summary = "List the orders placed with suppliers",
             description = "Up to 1,000 orders, late ones first, then the other unfinished ones.")
-    public List<PartOrderAnswer> placed() {
-        return ordering.placed().stream().map(PartOrderAnswer::of).toList();
+    public List<PartOrderResponse> placed() {
+        return partOrderService.placed().stream().map(PartOrderResponse::of).toList();
     }
 
     @GET
@@ -104,39 +104,39 @@ public class PartOrdersResource {
             operationId = "listReceivedPartOrders",
             summary = "List the orders that a supplier received",
             description = "Up to 1,000 orders of each manufacturer, late ones first, then the other unfinished ones.")
-    public List<PartOrderAnswer> received() {
-        return ordering.received().stream().map(PartOrderAnswer::of).toList();
+    public List<PartOrderResponse> received() {
+        return partOrderService.received().stream().map(PartOrderResponse::of).toList();
     }
 
     @POST
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "placePartOrder", summary = "Order parts from a supplier")
     @APIResponseSchema(value = PlacedPartOrder.class, responseCode = "201")
     public Response place(PartOrderRequest request) {
         PartOrder.Key key = new PartOrder.Key(
                 request.party(), request.product(), request.number().strip());
-        OrderingParts.Outcome outcome = ordering.order(key, request.pieces(), day(request.due(), "due"));
-        return outcome == OrderingParts.Outcome.DONE
+        PartOrderService.Outcome outcome = partOrderService.order(key, request.pieces(), day(request.due(), "due"));
+        return outcome == PartOrderService.Outcome.DONE
                 ? Response.status(Response.Status.CREATED)
                         .entity(new PlacedPartOrder(PartOrderId.of(key)))
                         .build()
-                : Answers.refused("NOT_ORDERED", "Nothing was ordered", faults(outcome));
+                : RestResponses.refused("NOT_ORDERED", "Nothing was ordered", faults(outcome));
     }
 
     @POST
     @Path("{id}/cancellations")
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(operationId = "cancelPartOrder", summary = "Cancel what is not delivered of an order")
     @APIResponse(responseCode = "204", description = "Cancelled")
     public Response cancel(@PathParam("id") String id) {
         PartOrder.Key key = PartOrderId.key(id);
-        return changed(ordering.cancel(key), key, ordering::placed);
+        return changed(partOrderService.cancel(key), key, partOrderService::placed);
     }
 
     @POST
     @Path("{id}/promises")
     @Allowed(Role.SUPPLIER)
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "promisePartOrder",
             summary = "Promise the day of a delivery",
@@ -144,29 +144,30 @@ public class PartOrdersResource {
     @APIResponse(responseCode = "204", description = "Promised")
     public Response promise(@PathParam("id") String id, PartOrderPromiseRequest request) {
         PartOrder.Key key = PartOrderId.key(id);
-        return changed(ordering.promise(key, day(request.day(), "day")), key, ordering::received);
+        return changed(partOrderService.promise(key, day(request.day(), "day")), key, partOrderService::received);
     }
 
     /** @param own the caller's orders, which tell a finished order from an unknown one */
-    private static Response changed(OrderingParts.Outcome outcome, PartOrder.Key key, Supplier<List<PartOrder>> own) {
-        if (outcome == OrderingParts.Outcome.DONE) {
+    private static Response changed(
+            PartOrderService.Outcome outcome, PartOrder.Key key, Supplier<List<PartOrder>> own) {
+        if (outcome == PartOrderService.Outcome.DONE) {
             return Response.noContent().build();
         }
         if (own.get().stream().noneMatch(order -> order.key().equals(key))) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
-        return Answers.refused("NOT_DONE", "Nothing was changed", faults(outcome));
+        return RestResponses.refused("NOT_DONE", "Nothing was changed", faults(outcome));
     }
 
-    private static List<Answers.Fault> faults(OrderingParts.Outcome outcome) {
-        return List.of(Answers.Fault.of("", "purchasing.not." + outcome));
+    private static List<RestResponses.Fault> faults(PartOrderService.Outcome outcome) {
+        return List.of(RestResponses.Fault.of("", "purchasing.not." + outcome));
     }
 
     private static LocalDate day(String text, String field) {
         try {
             return LocalDate.parse(text);
         } catch (DateTimeParseException unreadable) {
-            throw Requests.wrongForm(field, "a day like 2027-01-31");
+            throw RequestValidation.wrongForm(field, "a day like 2027-01-31");
         }
     }
 }

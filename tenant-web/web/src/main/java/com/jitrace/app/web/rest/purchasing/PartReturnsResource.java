@@ -1,15 +1,15 @@
 package com.jitrace.app.web.rest.purchasing;
 
-import com.jitrace.app.goods.outcome.Recorded;
+import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.supply.purchasing.TakingPartsBack;
-import com.jitrace.app.supply.receiving.ClearingGates;
-import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.supply.purchasing.PartReturnService;
+import com.jitrace.app.supply.receiving.GateClearingService;
 import com.jitrace.app.web.rest.PlaceFields;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -59,14 +59,14 @@ public class PartReturnsResource {
     public record PartReturnReceiptRequest(Optional<String> region, Optional<String> city) implements PlaceFields {}
 
     @Inject
-    private ClearingGates clearing;
+    private GateClearingService gateClearingService;
 
     @Inject
-    private TakingPartsBack returns;
+    private PartReturnService partReturnService;
 
     @POST
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "returnParts",
             summary = "Send parts back to their supplier",
@@ -74,21 +74,23 @@ public class PartReturnsResource {
                     "For goods that lie at a gate. The decision is stored at once and then goes to the chain; it is listed at /gates/{gate}/scans with the reason SENT_BACK.")
     @APIResponseSchema(value = ReturnedParts.class, responseCode = "200")
     public Response sendBack(PartReturnRequest request) {
-        return switch (clearing.sendBack(request.goods(), request.words())) {
-            case ClearingGates.Cleared cleared ->
+        return switch (gateClearingService.sendBack(request.goods(), request.words())) {
+            case GateClearingService.Cleared cleared ->
                 Response.ok(new ReturnedParts(cleared.out())).build();
-            case ClearingGates.NotCleared not
-            when not.code().equals("receiving.not-lying") -> throw Requests.notFound();
-            case ClearingGates.NotCleared not ->
-                Answers.refused(
-                        "NOT_DONE", "Nothing was changed", List.of(Answers.Fault.of(request.goods(), not.refusal())));
+            case GateClearingService.NotCleared not
+            when not.code().equals("receiving.not-lying") -> throw RequestValidation.notFound();
+            case GateClearingService.NotCleared not ->
+                RestResponses.refused(
+                        "NOT_DONE",
+                        "Nothing was changed",
+                        List.of(RestResponses.Fault.of(request.goods(), not.refusal())));
         };
     }
 
     @GET
     @Operation(operationId = "listPartReturns", summary = "List the returns on their way to a supplier")
     public List<PartReturn> coming() {
-        return returns.coming().stream()
+        return partReturnService.coming().stream()
                 .map(one ->
                         new PartReturn(one.id(), one.customer(), one.part(), one.label(), one.pieces(), one.words()))
                 .toList();
@@ -96,18 +98,18 @@ public class PartReturnsResource {
 
     @POST
     @Path("{id}/receipts")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "receivePartReturn",
             summary = "Record that returned parts arrived",
             description = "The supplier needs the act receive.")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response arrived(@PathParam("id") String id, PartReturnReceiptRequest request) {
-        Recorded recorded = returns.arrived(id, request.where());
-        if (recorded instanceof Recorded.NotRecorded not
+        RecordingResult recorded = partReturnService.arrived(id, request.where());
+        if (recorded instanceof RecordingResult.NotRecorded not
                 && not.refusals().stream().anyMatch(refusal -> refusal.code().equals("purchasing.no-parcel"))) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
-        return Answers.recorded(recorded);
+        return RestResponses.recorded(recorded);
     }
 }

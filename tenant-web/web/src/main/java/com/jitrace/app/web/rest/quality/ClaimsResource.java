@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest.quality;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.quality.AnsweringClaims;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.supply.quality.ClaimAnswerService;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -34,7 +34,7 @@ public class ClaimsResource {
             String words) {}
 
     @Inject
-    private AnsweringClaims answering;
+    private ClaimAnswerService claimAnswerService;
 
     @GET
     @Operation(
@@ -42,7 +42,7 @@ public class ClaimsResource {
             summary = "List the claims that a supplier received",
             description = "The newest 500 of each manufacturer. Listing them does not mark them as read.")
     public List<SupplierClaim> all() {
-        return answering.all().stream().map(SupplierClaim::of).toList();
+        return claimAnswerService.all().stream().map(SupplierClaim::of).toList();
     }
 
     @POST
@@ -52,7 +52,7 @@ public class ClaimsResource {
             summary = "Mark a claim as read",
             description = "The manufacturer sees that it was read.")
     public SupplierClaim read(@PathParam("id") String id) {
-        return answering.read(id).map(SupplierClaim::of).orElseThrow(Requests::notFound);
+        return claimAnswerService.read(id).map(SupplierClaim::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
@@ -63,14 +63,14 @@ public class ClaimsResource {
             description = "Once, and only until the manufacturer closes its notice.")
     @APIResponse(responseCode = "204", description = "Answered")
     public Response answer(@PathParam("id") String id, SupplierClaimReplyRequest request) {
-        AnsweringClaims.Outcome outcome = answering.answer(id, request.accepted(), request.words());
-        if (outcome == AnsweringClaims.Outcome.ANSWERED) {
+        ClaimAnswerService.Outcome outcome = claimAnswerService.answer(id, request.accepted(), request.words());
+        if (outcome == ClaimAnswerService.Outcome.ANSWERED) {
             return Response.noContent().build();
         }
-        if (answering.all().stream().noneMatch(claim -> claim.id().equals(id))) {
-            throw Requests.notFound();
+        if (claimAnswerService.all().stream().noneMatch(claim -> claim.id().equals(id))) {
+            throw RequestValidation.notFound();
         }
-        return Answers.refused(
-                "NOT_ANSWERED", "No answer was sent", List.of(Answers.Fault.of("", "quality.answer." + outcome)));
+        return RestResponses.refused(
+                "NOT_ANSWERED", "No answer was sent", List.of(RestResponses.Fault.of("", "quality.answer." + outcome)));
     }
 }

@@ -2,10 +2,10 @@ package com.jitrace.app.web.rest.quality;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.quality.ReadingNotices;
-import com.jitrace.app.supply.quality.SendingClaims;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.supply.quality.QualityClaimService;
+import com.jitrace.app.supply.quality.QualityNoticeViewService;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -34,10 +34,10 @@ public class NoticeClaimsResource {
             Optional<Integer> days) {}
 
     @Inject
-    private ReadingNotices reading;
+    private QualityNoticeViewService qualityNoticeViewService;
 
     @Inject
-    private SendingClaims sending;
+    private QualityClaimService qualityClaimService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
@@ -56,22 +56,23 @@ public class NoticeClaimsResource {
     @APIResponseSchema(value = SupplierClaim[].class, responseCode = "201")
     public Response send(@PathParam("id") String notice, SupplierClaimRequest request) {
         demandKnown(notice);
-        SendingClaims.Outcome outcome = sending.send(notice, request.days().orElse(SendingClaims.USUAL_ANSWER_DAYS));
-        return outcome == SendingClaims.Outcome.SENT
+        QualityClaimService.Outcome outcome =
+                qualityClaimService.send(notice, request.days().orElse(QualityClaimService.USUAL_ANSWER_DAYS));
+        return outcome == QualityClaimService.Outcome.SENT
                 ? Response.created(URI.create("/api/v1/quality-notices/" + notice + "/claims"))
                         .entity(claims(notice))
                         .build()
-                : Answers.refused(
-                        "NOT_SENT", "Nothing was sent", List.of(Answers.Fault.of("", "quality.send." + outcome)));
+                : RestResponses.refused(
+                        "NOT_SENT", "Nothing was sent", List.of(RestResponses.Fault.of("", "quality.send." + outcome)));
     }
 
     private void demandKnown(String notice) {
-        if (reading.find(notice).isEmpty()) {
-            throw Requests.notFound();
+        if (qualityNoticeViewService.find(notice).isEmpty()) {
+            throw RequestValidation.notFound();
         }
     }
 
     private List<SupplierClaim> claims(String notice) {
-        return sending.of(notice).stream().map(SupplierClaim::of).toList();
+        return qualityClaimService.of(notice).stream().map(SupplierClaim::of).toList();
     }
 }

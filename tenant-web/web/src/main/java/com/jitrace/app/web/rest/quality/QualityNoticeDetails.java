@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.quality;
 
 import com.jitrace.app.supply.quality.FaultDescription;
+import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityNotice;
-import com.jitrace.app.supply.quality.ReadingNotices;
-import com.jitrace.app.supply.quality.Severity;
-import com.jitrace.app.supply.trace.Origin;
+import com.jitrace.app.supply.quality.QualityNoticeViewService;
+import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.web.rest.assembly.TraceReach;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public record QualityNoticeDetails(
 
         @Schema(description = "What is wrong") String words,
         String remedy,
-        Severity severity,
+        FaultSeverity severity,
         @Schema(description = "The writer's name") String by,
         @Schema(description = "Milliseconds since 1970") long writtenAt,
 
@@ -60,7 +60,7 @@ public record QualityNoticeDetails(
             @Schema(description = "When it was delivered, in milliseconds since 1970; 0 if not yet")
             long at) {}
 
-    static QualityNoticeDetails of(ReadingNotices.View view, Optional<TraceReach> reach) {
+    static QualityNoticeDetails of(QualityNoticeViewService.View view, Optional<TraceReach> reach) {
         QualityNotice notice = view.notice();
         FaultDescription fault = notice.finding();
         return new QualityNoticeDetails(
@@ -78,7 +78,7 @@ public record QualityNoticeDetails(
                 notice.endedAt(),
                 notice.warnsCustomers(),
                 view.goods().lot(),
-                view.goods().items().stream().map(Origin.Stretch::name).toList(),
+                view.goods().items().stream().map(TraceOrigin.Stretch::name).toList(),
                 view.steps().stream()
                         .map(step -> new QualityNoticeStep(
                                 step.state(), step.byName(), step.doneAt(), step.words(), step.outcome()))

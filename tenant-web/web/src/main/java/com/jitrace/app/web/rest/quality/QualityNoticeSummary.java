@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.quality;
 
 import com.jitrace.app.supply.quality.FaultDescription;
+import com.jitrace.app.supply.quality.FaultSeverity;
 import com.jitrace.app.supply.quality.QualityNotice;
-import com.jitrace.app.supply.quality.Severity;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 public record QualityNoticeSummary(
@@ -18,7 +18,7 @@ public record QualityNoticeSummary(
 
         @Schema(description = "What is wrong") String words,
         String remedy,
-        Severity severity,
+        FaultSeverity severity,
         @Schema(description = "The writer's name") String by,
         @Schema(description = "Milliseconds since 1970") long writtenAt,
 

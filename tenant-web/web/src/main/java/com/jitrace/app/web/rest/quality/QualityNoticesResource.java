@@ -2,16 +2,16 @@ package com.jitrace.app.web.rest.quality;
 
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.quality.CustomerWarningService;
 import com.jitrace.app.supply.quality.FaultDescription;
-import com.jitrace.app.supply.quality.GivingNotices;
-import com.jitrace.app.supply.quality.HandlingNotices;
+import com.jitrace.app.supply.quality.FaultSeverity;
+import com.jitrace.app.supply.quality.NoticeHandlingService;
 import com.jitrace.app.supply.quality.QualityNotice;
-import com.jitrace.app.supply.quality.ReadingNotices;
-import com.jitrace.app.supply.quality.Severity;
-import com.jitrace.app.supply.quality.TellingCustomers;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.supply.quality.QualityNoticeService;
+import com.jitrace.app.supply.quality.QualityNoticeViewService;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.assembly.TraceReach;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -55,9 +55,9 @@ public class QualityNoticesResource {
             String severity) {
         FaultDescription fault() {
             try {
-                return new FaultDescription(words, remedy, Severity.valueOf(severity));
+                return new FaultDescription(words, remedy, FaultSeverity.valueOf(severity));
             } catch (IllegalArgumentException e) {
-                throw Requests.refuse(
+                throw RequestValidation.refuse(
                         "FINDING",
                         "A notice has words of 1 to " + FaultDescription.WORDS_CHARACTERS_MAX
                                 + " characters, a remedy of 1 to " + FaultDescription.REMEDY_CHARACTERS_MAX
@@ -96,40 +96,41 @@ public class QualityNoticesResource {
     public record ClosedQualityNotice(QualityNotice.State state, List<String> made) {}
 
     @Inject
-    private GivingNotices giving;
+    private QualityNoticeService qualityNoticeService;
 
     @Inject
-    private ReadingNotices reading;
+    private QualityNoticeViewService qualityNoticeViewService;
 
     @Inject
-    private HandlingNotices handling;
+    private NoticeHandlingService noticeHandlingService;
 
     @Inject
-    private TellingCustomers telling;
+    private CustomerWarningService customerWarningService;
 
     @GET
     @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "listQualityNotices", summary = "List quality notices, newest first")
     @APIResponseSchema(value = QualityNoticeSummary[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
-        return slice.list(ReadingNotices.ROWS_MAX, reading::all, QualityNoticeSummary::of);
+    public Response all(@BeanParam PageParameters slice) {
+        return slice.list(QualityNoticeViewService.ROWS_MAX, qualityNoticeViewService::all, QualityNoticeSummary::of);
     }
 
     @POST
     @Operation(operationId = "giveQualityNotice", summary = "Give notice of faulty goods")
     @APIResponseSchema(value = GivenQualityNotice.class, responseCode = "201")
     public Response give(QualityNoticeRequest request) {
-        return switch (giving.give(request.of(), request.fault())) {
-            case GivingNotices.Given given ->
+        return switch (qualityNoticeService.give(request.of(), request.fault())) {
+            case QualityNoticeService.Given given ->
                 Response.created(URI.create("/api/v1/quality-notices/" + given.id()))
                         .entity(new GivenQualityNotice(given.id(), given.items()))
                         .build();
-            case GivingNotices.NotGiven not when not.code().equals("quality.unknown") -> throw Requests.notFound();
-            case GivingNotices.NotGiven not ->
-                Answers.refused(
+            case QualityNoticeService.NotGiven not
+            when not.code().equals("quality.unknown") -> throw RequestValidation.notFound();
+            case QualityNoticeService.NotGiven not ->
+                RestResponses.refused(
                         "NOT_GIVEN",
                         "No notice was given",
-                        List.of(Answers.Fault.of("of", not.code(), not.argument())));
+                        List.of(RestResponses.Fault.of("of", not.code(), not.argument())));
         };
     }
 
@@ -138,12 +139,12 @@ public class QualityNoticesResource {
     @Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "getQualityNotice", summary = "Get a quality notice with its steps")
     public QualityNoticeDetails one(@PathParam("id") String id) {
-        ReadingNotices.View view = reading.find(id).orElseThrow(Requests::notFound);
+        QualityNoticeViewService.View view = qualityNoticeViewService.find(id).orElseThrow(RequestValidation::notFound);
         return QualityNoticeDetails.of(
                 view,
                 view.notice().state() == QualityNotice.State.GIVEN
                         ? Optional.empty()
-                        : Optional.of(TraceReach.of(reading.reach(view))));
+                        : Optional.of(TraceReach.of(qualityNoticeViewService.reach(view))));
     }
 
     @POST
@@ -151,7 +152,7 @@ public class QualityNoticesResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     @Operation(operationId = "holdNoticeGoods", summary = "Hold the goods of a quality notice")
     public QualityNoticeHolds hold(@PathParam("id") String id) {
-        HandlingNotices.Done done = done(handling.hold(id));
+        NoticeHandlingService.Done done = done(noticeHandlingService.hold(id));
         return new QualityNoticeHolds(done.state(), done.made());
     }
 
@@ -160,7 +161,7 @@ public class QualityNoticesResource {
     @Allowed(Role.BRAND_ADMIN)
     @Operation(operationId = "requestNoticeRecall", summary = "Ask to recall what contains a notice's goods")
     public QualityNoticeRecalls recall(@PathParam("id") String id, QualityNoticeRecallRequest request) {
-        HandlingNotices.Done done = done(handling.askRecall(id, request.notice(List.of())));
+        NoticeHandlingService.Done done = done(noticeHandlingService.askRecall(id, request.notice(List.of())));
         return new QualityNoticeRecalls(done.state(), done.made());
     }
 
@@ -169,7 +170,7 @@ public class QualityNoticesResource {
     @Allowed(Role.BRAND_ADMIN)
     @Operation(operationId = "closeQualityNotice", summary = "Close a quality notice")
     public ClosedQualityNotice close(@PathParam("id") String id, QualityNoticeClosingRequest request) {
-        HandlingNotices.Done done = done(handling.close(id, request.words()));
+        NoticeHandlingService.Done done = done(noticeHandlingService.close(id, request.words()));
         return new ClosedQualityNotice(done.state(), done.made());
     }
 
@@ -179,7 +180,7 @@ public class QualityNoticesResource {
     @Operation(operationId = "warnCustomers", summary = "Warn the manufacturers that have a notice's goods")
     @APIResponse(responseCode = "204", description = "They are being warned")
     public void warn(@PathParam("id") String id, CustomerWarningRequest request) {
-        done(telling.warn(id, request.words()));
+        done(customerWarningService.warn(id, request.words()));
     }
 
     @POST
@@ -188,16 +189,16 @@ public class QualityNoticesResource {
     @Operation(operationId = "giveAllClear", summary = "Take a warning to manufacturers back")
     @APIResponse(responseCode = "204", description = "Their warnings are being ended")
     public void clear(@PathParam("id") String id) {
-        done(telling.clear(id));
+        done(customerWarningService.clear(id));
     }
 
-    private static HandlingNotices.Done done(HandlingNotices.Outcome outcome) {
+    private static NoticeHandlingService.Done done(NoticeHandlingService.Outcome outcome) {
         return switch (outcome) {
-            case HandlingNotices.Done done -> done;
-            case HandlingNotices.NotDone not ->
-                throw new WebApplicationException(
-                        Answers.refused("NOT_DONE", "Nothing was done", List.of(Answers.Fault.of("", not.code()))));
-            case HandlingNotices.Unknown unknown -> throw Requests.notFound();
+            case NoticeHandlingService.Done done -> done;
+            case NoticeHandlingService.NotDone not ->
+                throw new WebApplicationException(RestResponses.refused(
+                        "NOT_DONE", "Nothing was done", List.of(RestResponses.Fault.of("", not.code()))));
+            case NoticeHandlingService.Unknown unknown -> throw RequestValidation.notFound();
         };
     }
 }

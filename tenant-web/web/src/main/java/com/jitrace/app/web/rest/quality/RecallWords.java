@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.quality;
 
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,14 +25,16 @@ public interface RecallWords {
 
     default RecallNotice notice(List<RecallTranslation> translations) {
         if (translations.size() > ProductData.LANGUAGES_MAX) {
-            throw Requests.wrongForm("translations", "a list of at most " + ProductData.LANGUAGES_MAX + " languages");
+            throw RequestValidation.wrongForm(
+                    "translations", "a list of at most " + ProductData.LANGUAGES_MAX + " languages");
         }
         Map<String, RecallNotice> byLanguage = new HashMap<>();
-        translations.forEach(one -> byLanguage.put(Requests.languageTag(one.language()), one.notice(List.of())));
+        translations.forEach(
+                one -> byLanguage.put(RequestValidation.languageTag(one.language()), one.notice(List.of())));
         try {
             return new RecallNotice(reason(), remedy(), byLanguage);
         } catch (IllegalArgumentException e) {
-            throw Requests.refuse("NOTICE", "Reason and remedy have 1 to 300 characters each.");
+            throw RequestValidation.refuse("NOTICE", "Reason and remedy have 1 to 300 characters each.");
         }
     }
 }

@@ -1,14 +1,14 @@
 package com.jitrace.app.web.rest.quality;
 
-import com.jitrace.app.consumer.message.CountingReachedOwners;
+import com.jitrace.app.consumer.message.RecallReachService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.supply.recall.Effect;
+import com.jitrace.app.supply.recall.ContentRecallService;
+import com.jitrace.app.supply.recall.RecallImpact;
 import com.jitrace.app.supply.recall.RecallNotice;
-import com.jitrace.app.supply.recall.Recalling;
-import com.jitrace.app.supply.recall.RecallingContents;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.supply.recall.RecallService;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.rest.quality.RecallWords.RecallTranslation;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.Malformed;
@@ -88,7 +88,7 @@ public class RecallsResource {
             long builtIn,
 
             @Schema(description = "Cancelled or destroyed") long cancelled) {
-        static RecallEffect of(Effect effect) {
+        static RecallEffect of(RecallImpact effect) {
             return new RecallEffect(
                     effect.items(),
                     effect.sold(),
@@ -132,13 +132,13 @@ public class RecallsResource {
             long failed) {}
 
     @Inject
-    private CountingReachedOwners owners;
+    private RecallReachService recallReachService;
 
     @Inject
-    private Recalling recalling;
+    private RecallService recallService;
 
     @Inject
-    private RecallingContents contents;
+    private ContentRecallService contentRecallService;
 
     @POST
     @Path("simulations")
@@ -147,7 +147,7 @@ public class RecallsResource {
             summary = "See what a recall would reach",
             description = "Writes nothing.")
     public RecallEffect simulate(RecallGoods request) {
-        return recalling.simulate(scopes(request)).map(RecallEffect::of).orElseThrow(Requests::notFound);
+        return recallService.simulate(scopes(request)).map(RecallEffect::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
@@ -162,16 +162,16 @@ public class RecallsResource {
     @APIResponseSchema(value = RecallAnswer.class, responseCode = "202")
     public Response recall(RecallRequest request) {
         RecallNotice notice = request.notice(request.translations().orElse(List.of()));
-        return answer(recalling.ask(scopes(request), notice));
+        return answer(recallService.ask(scopes(request), notice));
     }
 
     @GET
     @Path("owners")
     @Operation(operationId = "listRecallOwners", summary = "See how many owners the recalls in force reached")
     public List<RecallOwners> owners() {
-        return recalling.published().stream()
+        return recallService.published().stream()
                 .filter(recall -> !recall.lifted())
-                .flatMap(recall -> owners.count(recall.id()).stream()
+                .flatMap(recall -> recallReachService.count(recall.id()).stream()
                         .map(reach -> new RecallOwners(
                                 recall.id(),
                                 recall.subject(),
@@ -188,15 +188,15 @@ public class RecallsResource {
     @Operation(operationId = "requestContentsRecall", summary = "Ask to recall all that contains something")
     @APIResponseSchema(value = ContentsRecallAnswer.class, responseCode = "202")
     public Response contents(ContentsRecallRequest request) {
-        return switch (contents.ask(
+        return switch (contentRecallService.ask(
                 request.of(), request.notice(request.translations().orElse(List.of())))) {
-            case RecallingContents.Asked asked ->
+            case ContentRecallService.Asked asked ->
                 Response.accepted(new ContentsRecallAnswer(asked.approvalIds(), asked.items()))
                         .build();
-            case RecallingContents.NotAsked not
+            case ContentRecallService.NotAsked not
             when not.code().equals("recall.too-much") ->
-                Answers.refused("TOO_MUCH", "Nothing was asked", List.of(Answers.Fault.of("", not.code())));
-            case RecallingContents.NotAsked not -> throw Requests.notFound();
+                RestResponses.refused("TOO_MUCH", "Nothing was asked", List.of(RestResponses.Fault.of("", not.code())));
+            case ContentRecallService.NotAsked not -> throw RequestValidation.notFound();
         };
     }
 
@@ -209,40 +209,40 @@ public class RecallsResource {
     @APIResponseSchema(value = RecallAnswer.class, responseCode = "202")
     public Response lift(RecallGoods request) {
         List<Scope> scopes = scopes(request);
-        return answer(
-                recalling.askToLift(request.lot().or(request::unit).isPresent() ? recalling.toLift(scopes) : scopes));
+        return answer(recallService.askToLift(
+                request.lot().or(request::unit).isPresent() ? recallService.toLift(scopes) : scopes));
     }
 
-    private static Response answer(Recalling.Asking asking) {
+    private static Response answer(RecallService.Asking asking) {
         return switch (asking) {
-            case Recalling.Asked asked ->
+            case RecallService.Asked asked ->
                 Response.accepted(new RecallAnswer(asked.approvalId(), RecallEffect.of(asked.effect())))
                         .location(URI.create("/api/v1/approvals/" + asked.approvalId()))
                         .build();
-            case Recalling.NotAsked not -> throw Requests.notFound();
+            case RecallService.NotAsked not -> throw RequestValidation.notFound();
         };
     }
 
     private List<Scope> scopes(RecallGoodsFields goods) {
         return goods.lot()
                 .or(goods::unit)
-                .map(name -> recalling.named(name, goods.product()))
+                .map(name -> recallService.named(name, goods.product()))
                 .orElseGet(() -> List.of(scope(goods)));
     }
 
     private static Scope scope(RecallGoodsFields goods) {
         try {
             if (goods.batch().isEmpty()) {
-                return new Scope.OfProduct(Requests.text(goods.product(), "product"));
+                return new Scope.OfProduct(RequestValidation.text(goods.product(), "product"));
             }
             String batch = goods.batch().get();
             return goods.first().isPresent()
                     ? new Scope.OfItems(List.of(new BatchItems(
-                            batch, Ranges.of(goods.first().get(), Requests.whole(goods.last(), "last")))))
+                            batch, Ranges.of(goods.first().get(), RequestValidation.whole(goods.last(), "last")))))
                     : new Scope.OfBatch(batch);
         } catch (Malformed e) {
             // a text that is neither an id nor a batch reference cannot name goods
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
     }
 }

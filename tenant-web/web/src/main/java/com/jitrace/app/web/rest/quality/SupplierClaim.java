@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.quality;
 
-import com.jitrace.app.supply.quality.Claim;
 import com.jitrace.app.supply.quality.FaultDescription;
-import com.jitrace.app.supply.quality.Severity;
+import com.jitrace.app.supply.quality.FaultSeverity;
+import com.jitrace.app.supply.quality.QualityClaimView;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -18,13 +18,13 @@ public record SupplierClaim(
 
         @Schema(description = "What is wrong") String words,
         String remedy,
-        Severity severity,
+        FaultSeverity severity,
 
         @Schema(format = "date", description = "The day by which the answer is wanted, UTC")
         String due,
 
         @Schema(description = "SETTLED once the manufacturer has closed the notice")
-        Claim.State state,
+        QualityClaimView.State state,
 
         @Schema(description = "Left out until the supplier answers")
         Optional<SupplierClaimReply> answer) {
@@ -34,15 +34,15 @@ public record SupplierClaim(
             String words,
             @Schema(description = "The person's name") String by,
             @Schema(description = "Milliseconds since 1970") long at) {
-        static Optional<SupplierClaimReply> of(Claim.Reply reply) {
-            boolean accepted = reply.state() == Claim.State.ACCEPTED;
-            return accepted || reply.state() == Claim.State.DECLINED
+        static Optional<SupplierClaimReply> of(QualityClaimView.Reply reply) {
+            boolean accepted = reply.state() == QualityClaimView.State.ACCEPTED;
+            return accepted || reply.state() == QualityClaimView.State.DECLINED
                     ? Optional.of(new SupplierClaimReply(accepted, reply.words(), reply.byName(), reply.at()))
                     : Optional.empty();
         }
     }
 
-    static SupplierClaim of(Claim claim) {
+    static SupplierClaim of(QualityClaimView claim) {
         FaultDescription fault = claim.fault();
         return new SupplierClaim(
                 claim.id(),

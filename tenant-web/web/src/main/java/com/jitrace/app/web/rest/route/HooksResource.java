@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.route;
 
-import com.jitrace.app.exchange.route.run.ReceivingHooks;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.exchange.route.run.IncomingHookService;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import jakarta.enterprise.context.RequestScoped;
@@ -28,7 +28,7 @@ public class HooksResource {
     private static final int RETRY_AFTER_SECONDS = 60;
 
     @Inject
-    private ReceivingHooks receiving;
+    private IncomingHookService incomingHookService;
 
     @POST
     @Path("{organisation}/{route}")
@@ -40,15 +40,15 @@ public class HooksResource {
         "application/x-sap.idoc",
         "text/csv",
         "application/octet-stream",
-        Requests.WORKBOOK,
-        Requests.BINARY_WORKBOOK
+        RequestValidation.WORKBOOK,
+        RequestValidation.BINARY_WORKBOOK
     })
     @Operation(
             operationId = "callHook",
             summary = "Post a file or a message to a route",
             description =
                     "With the secret in the header X-JiTrace-Secret or as a Basic password, or the sender's own signature. Each document gets a receipt, which may say FAILED.")
-    @APIResponseSchema(value = RouteReceiptAnswer[].class, responseCode = "200")
+    @APIResponseSchema(value = RouteReceiptResponse[].class, responseCode = "200")
     public Response call(
             @PathParam("organisation") String organisation,
             @PathParam("route") String route,
@@ -58,16 +58,17 @@ public class HooksResource {
         sent.getRequestHeaders()
                 .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), String.join(", ", values)));
         headers.remove("cookie");
-        return switch (receiving.receive(Requests.organisation(organisation), route, headers, body)) {
-            case ReceivingHooks.Taken taken ->
+        return switch (incomingHookService.receive(
+                RequestValidation.organisation(organisation), route, headers, body)) {
+            case IncomingHookService.Taken taken ->
                 Response.ok(taken.receipts().stream()
-                                .map(RouteReceiptAnswer::of)
+                                .map(RouteReceiptResponse::of)
                                 .toList())
                         .build();
-            case ReceivingHooks.UnknownCaller unknown ->
+            case IncomingHookService.UnknownCaller unknown ->
                 RestProblems.response(new Problem(
                         404, "NO_HOOK", "No such hook", "The address, the secret or the signature is wrong."));
-            case ReceivingHooks.NotNow later ->
+            case IncomingHookService.NotNow later ->
                 Response.fromResponse(RestProblems.response(new Problem(
                                 503,
                                 "ROUTE_UNAVAILABLE",

@@ -1,18 +1,18 @@
 package com.jitrace.app.web.rest.route;
 
-import com.jitrace.app.exchange.route.ManagingRoutes;
 import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.RouteControlService;
 import com.jitrace.app.exchange.route.RouteField;
 import com.jitrace.app.exchange.route.RouteForm;
 import com.jitrace.app.exchange.route.RoutePlace;
-import com.jitrace.app.exchange.route.SavingRoutes;
+import com.jitrace.app.exchange.route.RouteService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -71,7 +71,7 @@ public class RoutesResource {
             boolean paused,
             @Schema(description = "0 before the first run") long ranAt,
             long dueAt,
-            @Schema(description = "Of the last run") List<RouteFaultAnswer> faults) {}
+            @Schema(description = "Of the last run") List<RouteFaultResponse> faults) {}
 
     public record RouteSettingAnswer(String id, String label, boolean required, boolean secret, List<String> choices) {
         static RouteSettingAnswer of(RouteField field) {
@@ -83,17 +83,17 @@ public class RoutesResource {
     public record RouteKindAnswer(String connector, RoutePlace place, String name, List<RouteSettingAnswer> settings) {}
 
     @Inject
-    private ManagingRoutes managing;
+    private RouteControlService routeControlService;
 
     @Inject
-    private SavingRoutes saving;
+    private RouteService routeService;
 
     @GET
     @Path("kinds")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "listRouteKinds", summary = "List the connectors with their places and settings")
     public List<RouteKindAnswer> kinds() {
-        return managing.kinds().stream()
+        return routeControlService.kinds().stream()
                 .map(kind -> new RouteKindAnswer(
                         kind.connector(),
                         kind.place(),
@@ -103,10 +103,10 @@ public class RoutesResource {
     }
 
     @GET
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "listRoutes", summary = "List routes")
     public List<RouteAnswer> all() {
-        return managing.all().stream().map(this::answer).toList();
+        return routeControlService.all().stream().map(this::answer).toList();
     }
 
     @POST
@@ -128,15 +128,15 @@ public class RoutesResource {
                 route.key().orElse(""),
                 route.everyMinutes().orElse(RouteForm.USUAL_MINUTES),
                 route.settings().orElse(Map.of()));
-        return switch (saving.save(route.id().orElse(""), form)) {
-            case SavingRoutes.Saved saved ->
+        return switch (routeService.save(route.id().orElse(""), form)) {
+            case RouteService.Saved saved ->
                 Response.ok(new SavedRoute(saved.id())).build();
-            case SavingRoutes.NotSaved not ->
-                Answers.refused(
+            case RouteService.NotSaved not ->
+                RestResponses.refused(
                         "NOT_STORED",
                         "The route was not saved",
                         not.faults().stream()
-                                .map(fault -> Answers.Fault.of(
+                                .map(fault -> RestResponses.Fault.of(
                                         fault.field(),
                                         fault.code(),
                                         fault.why().arguments().toArray()))
@@ -146,39 +146,39 @@ public class RoutesResource {
 
     @GET
     @Path("{id}")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "getRoute", summary = "Read a route")
     public RouteAnswer one(@PathParam("id") String id) {
-        return managing.find(id).map(this::answer).orElseThrow(Requests::notFound);
+        return routeControlService.find(id).map(this::answer).orElseThrow(RequestValidation::notFound);
     }
 
     @DELETE
     @Path("{id}")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "deleteRoute", summary = "Delete a route with its receipts and orders")
     public void delete(@PathParam("id") String id) {
-        found(managing.delete(id));
+        found(routeControlService.delete(id));
     }
 
     @POST
     @Path("{id}/runs")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "runRoute", summary = "Run a route now, and end its pause")
     public void run(@PathParam("id") String id) {
-        found(managing.runNow(id));
+        found(routeControlService.runNow(id));
     }
 
     @POST
     @Path("{id}/pauses")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "pauseRoute", summary = "Pause a route")
     public void pause(@PathParam("id") String id) {
-        found(managing.pause(id));
+        found(routeControlService.pause(id));
     }
 
     @GET
     @Path("{id}/receipts")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(
             operationId = "listRouteReceipts",
             summary = "List a route's receipts, the newest first",
@@ -196,27 +196,28 @@ public class RoutesResource {
             | `QUEUED` | The next run will take it. |
             | `SENT` | An outgoing file was delivered. |\
             """)
-    @APIResponseSchema(value = RouteReceiptAnswer[].class, responseCode = "200")
-    public Response receipts(@PathParam("id") String id, @BeanParam Slice slice) {
-        found(managing.find(id).isPresent());
+    @APIResponseSchema(value = RouteReceiptResponse[].class, responseCode = "200")
+    public Response receipts(@PathParam("id") String id, @BeanParam PageParameters slice) {
+        found(routeControlService.find(id).isPresent());
         return slice.list(
                 ListQuery.PAGE_ROWS_MAX,
-                offset ->
-                        managing.receipts(id, false, ListQuery.skipping(offset)).rows(),
-                RouteReceiptAnswer::of);
+                offset -> routeControlService
+                        .receipts(id, false, ListQuery.skipping(offset))
+                        .rows(),
+                RouteReceiptResponse::of);
     }
 
     @POST
     @Path("receipts/{id}/retries")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "retryRouteDocument", summary = "Try a failed or skipped delivery or order again")
     public void retry(@PathParam("id") String id) {
-        found(managing.retry(id));
+        found(routeControlService.retry(id));
     }
 
     private static void found(boolean found) {
         if (!found) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
     }
 
@@ -227,13 +228,13 @@ public class RoutesResource {
                 route.name(),
                 route.connector(),
                 route.place(),
-                managing.address(route),
+                routeControlService.address(route),
                 route.key(),
                 route.everyMinutes(),
                 route.settings(),
                 state.paused(),
                 state.ranAt(),
                 state.dueAt(),
-                RouteFaultAnswer.of(state.faults()));
+                RouteFaultResponse.of(state.faults()));
     }
 }

@@ -1,16 +1,16 @@
 package com.jitrace.app.web.rest.route;
 
-import com.jitrace.app.exchange.route.order.PackingOrders;
+import com.jitrace.app.exchange.route.order.OrderPackingService;
 import com.jitrace.app.exchange.route.order.ShopOrder;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.listing.ListQuery;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -51,7 +51,7 @@ public class ShopOrdersResource {
 
             List<ShopOrderLine> products,
             List<String> links,
-            List<RouteFaultAnswer> faults) {
+            List<RouteFaultResponse> faults) {
         static ShopOrderAnswer of(ShopOrder order) {
             return new ShopOrderAnswer(
                     order.id(),
@@ -63,7 +63,7 @@ public class ShopOrdersResource {
                             .map(one -> new ShopOrderLine(one.gtin(), one.name(), one.quantity()))
                             .toList(),
                     order.links(),
-                    RouteFaultAnswer.of(order.faults()));
+                    RouteFaultResponse.of(order.faults()));
         }
     }
 
@@ -74,18 +74,19 @@ public class ShopOrdersResource {
             Optional<String> region) {}
 
     @Inject
-    private PackingOrders packing;
+    private OrderPackingService orderPackingService;
 
     @GET
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "listShopOrders", summary = "List the orders that wait for their scan, the oldest first")
     @APIResponseSchema(value = ShopOrderAnswer[].class, responseCode = "200")
     public Response open(
             @QueryParam("number") @Parameter(description = "A part of the order's number") @Nullable String number,
-            @BeanParam Slice slice) {
+            @BeanParam PageParameters slice) {
         return slice.list(
                 ListQuery.PAGE_ROWS_MAX,
-                offset -> packing.page(
+                offset -> orderPackingService
+                        .page(
                                 true,
                                 new ListQuery(
                                         number == null ? "" : number, "", false, 1, ListQuery.PAGE_ROWS_MAX, offset))
@@ -95,29 +96,29 @@ public class ShopOrdersResource {
 
     @GET
     @Path("{id}")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "getShopOrder", summary = "Read a shop's order")
     public ShopOrderAnswer one(@PathParam("id") String id) {
-        return packing.find(id).map(ShopOrderAnswer::of).orElseThrow(Requests::notFound);
+        return orderPackingService.find(id).map(ShopOrderAnswer::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
     @Path("{id}/scans")
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "packShopOrder", summary = "Sell the scanned items of an order")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response pack(@PathParam("id") String id, ShopOrderScan scan) {
-        ShopOrder order = packing.find(id).orElseThrow(Requests::notFound);
-        return switch (packing.pack(
+        ShopOrder order = orderPackingService.find(id).orElseThrow(RequestValidation::notFound);
+        return switch (orderPackingService.pack(
                 order.id(), new Selection.Codes(scan.codes()), scan.region().orElse(""))) {
-            case PackingOrders.Packed packed -> Answers.recorded(packed.sale());
-            case PackingOrders.NotPacked not ->
-                Answers.refused(
+            case OrderPackingService.Packed packed -> RestResponses.recorded(packed.sale());
+            case OrderPackingService.NotPacked not ->
+                RestResponses.refused(
                         "NOT_RECORDED",
                         "Nothing was recorded",
                         not.faults().stream()
-                                .map(fault -> new Answers.Fault(
+                                .map(fault -> new RestResponses.Fault(
                                         fault.value(),
                                         fault.code(),
                                         fault.sentence().english()))
@@ -127,11 +128,11 @@ public class ShopOrdersResource {
 
     @DELETE
     @Path("{id}")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "dismissShopOrder", summary = "Take an open order off the list without a sale")
     public void dismiss(@PathParam("id") String id) {
-        if (!packing.dismiss(id)) {
-            throw Requests.notFound();
+        if (!orderPackingService.dismiss(id)) {
+            throw RequestValidation.notFound();
         }
     }
 }

@@ -1,10 +1,10 @@
 package com.jitrace.app.web.rest.site;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
-import com.jitrace.app.supply.recalllist.SigningRecallLists;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.supply.recalllist.RecallListService;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -36,13 +36,13 @@ public class RecallListsResource {
             String signature) {}
 
     @Inject
-    private SigningRecallLists lists;
+    private RecallListService recallListService;
 
     @GET
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "listRecallLists", summary = "Get each brand's signed recall list")
     public List<RecallListAnswer> all() {
-        return lists.all().stream()
+        return recallListService.all().stream()
                 .map(one -> new RecallListAnswer(one.brand(), one.list(), one.key(), one.signature()))
                 .toList();
     }
@@ -50,7 +50,7 @@ public class RecallListsResource {
     @GET
     @Path("{brand}/filter")
     @Produces("*/*")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "getRecallFilter",
             summary = "Get the filter of a recall list",
@@ -60,7 +60,9 @@ public class RecallListsResource {
             description = "The filter",
             content = @Content(mediaType = "application/octet-stream"))
     public Response filter(@PathParam("brand") String brand) {
-        return Response.ok(lists.filter(brand).orElseThrow(Requests::notFound), "application/octet-stream")
+        return Response.ok(
+                        recallListService.filter(brand).orElseThrow(RequestValidation::notFound),
+                        "application/octet-stream")
                 .build();
     }
 }

@@ -1,20 +1,20 @@
 package com.jitrace.app.web.rest.site;
 
-import com.jitrace.app.geo.Divisions;
+import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
-import com.jitrace.app.organisation.site.ManagingSites;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteForm;
 import com.jitrace.app.organisation.site.SiteImporter;
-import com.jitrace.app.organisation.site.StaffingSites;
+import com.jitrace.app.organisation.site.SiteService;
+import com.jitrace.app.organisation.site.SiteStaffService;
 import com.jitrace.app.web.rest.ColumnParameters;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.BodyLimit;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -69,7 +69,7 @@ public class SitesResource {
                     site.name(),
                     site.region(),
                     site.city(),
-                    Divisions.of(site.region(), site.city()).orElse(""),
+                    AdministrativeDivisions.of(site.region(), site.city()).orElse(""),
                     site.gln(),
                     site.link(),
                     site.closed(),
@@ -104,13 +104,13 @@ public class SitesResource {
             String site) {}
 
     @Inject
-    private ImportingAtOnce importing;
+    private DirectImportService directImportService;
 
     @Inject
-    private ManagingSites managing;
+    private SiteService siteService;
 
     @Inject
-    private StaffingSites staffing;
+    private SiteStaffService siteStaffService;
 
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
@@ -119,18 +119,18 @@ public class SitesResource {
             summary = "List sites",
             description = "By name; a brand also gets the shops of its partners.")
     @APIResponseSchema(value = SiteAnswer[].class, responseCode = "200")
-    public Response all(@BeanParam Slice slice) {
+    public Response all(@BeanParam PageParameters slice) {
         return slice.list(
-                ROWS_MAX, offset -> managing.all().stream().skip(offset).toList(), SiteAnswer::of);
+                ROWS_MAX, offset -> siteService.all().stream().skip(offset).toList(), SiteAnswer::of);
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "writeSite", summary = "Add or change a site")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response write(SiteRequest site) {
-        return ListAnswer.of(managing.save(
+        return ListResponse.of(siteService.save(
                 site.id().orElse(""),
                 new SiteForm(
                         site.name(),
@@ -144,26 +144,26 @@ public class SitesResource {
 
     @POST
     @Path("imports")
-    @Consumes({"text/csv", Requests.WORKBOOK, Requests.BINARY_WORKBOOK})
-    @NeedsScope(Scope.PARTNERS)
+    @Consumes({"text/csv", RequestValidation.WORKBOOK, RequestValidation.BINARY_WORKBOOK})
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @BodyLimit(mebibytes = 10)
     @Operation(
             operationId = "importSites",
             summary = "Import sites from CSV or XLSX",
             description = "The columns are name, kind, country, region, city, address, gln, link and partner.")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response take(@BeanParam ColumnParameters columns, byte[] file) {
-        return ListAnswer.of(
-                importing.take(columns.in(SiteImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
+        return ListResponse.of(
+                directImportService.take(columns.in(SiteImporter.KIND, ImportOptions.NONE), file, Integer.MAX_VALUE));
     }
 
     @DELETE
     @Path("{id}")
-    @NeedsScope(Scope.PARTNERS)
+    @NeedsScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "closeSite", summary = "Close a site")
     public void close(@PathParam("id") String id) {
-        if (!managing.close(id)) {
-            throw Requests.notFound();
+        if (!siteService.close(id)) {
+            throw RequestValidation.notFound();
         }
     }
 
@@ -175,8 +175,8 @@ public class SitesResource {
             summary = "Say at which site a person works",
             description = "For administrators.")
     public void assign(StaffRequest request) {
-        if (!staffing.assign(request.account(), request.site())) {
-            throw Requests.notFound();
+        if (!siteStaffService.assign(request.account(), request.site())) {
+            throw RequestValidation.notFound();
         }
     }
 }

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.site;
 
-import com.jitrace.app.goods.movement.SellingAtShops;
+import com.jitrace.app.goods.movement.ShopSaleService;
 import com.jitrace.app.goods.selection.Selection;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Submitted;
+import com.jitrace.app.web.rest.RestResponses;
+import com.jitrace.app.web.rest.SubmissionAccepted;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -37,33 +37,35 @@ public class TillResource {
     public record TillRequest(List<String> codes) {}
 
     @Inject
-    private SellingAtShops selling;
+    private ShopSaleService shopSaleService;
 
     @POST
     @Path("sales")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "sellAtShop", summary = "Sell at the caller's shop")
     @RequestBody(content = @Content(example = """
             {"codes": ["7F3KQXSJM1BPHGQSPCDN"]}
             """))
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response sell(
             TillRequest request,
             @BeanParam AnswerLanguage language,
             @Context HttpServletRequest http,
             @Context UriInfo address) {
-        return Answers.recorded(
-                selling.sell(new Selection.Codes(request.codes()), Answers.keyed(http, address, language.chosen())),
+        return RestResponses.recorded(
+                shopSaleService.sell(
+                        new Selection.Codes(request.codes()), RestResponses.keyed(http, address, language.chosen())),
                 language.chosen(),
                 Map.of());
     }
 
     @POST
     @Path("returns")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "returnAtShop", summary = "Take a sale back at the caller's shop")
-    @APIResponseSchema(value = Submitted.class, responseCode = "202")
+    @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response takeBack(TillRequest request, @BeanParam AnswerLanguage language) {
-        return Answers.recorded(selling.takeBack(new Selection.Codes(request.codes())), language.chosen(), Map.of());
+        return RestResponses.recorded(
+                shopSaleService.takeBack(new Selection.Codes(request.codes())), language.chosen(), Map.of());
     }
 }

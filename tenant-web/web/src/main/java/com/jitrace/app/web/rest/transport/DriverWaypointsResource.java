@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.transport;
 
-import com.jitrace.app.goods.transport.DriverLinks;
+import com.jitrace.app.goods.transport.DriverLinkService;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Answers;
+import com.jitrace.app.web.rest.RestResponses;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -34,7 +34,7 @@ public class DriverWaypointsResource {
             Optional<String> datum) {}
 
     @Inject
-    private DriverLinks links;
+    private DriverLinkService driverLinkService;
 
     @Inject
     private Clock clock;
@@ -44,9 +44,12 @@ public class DriverWaypointsResource {
     @Operation(operationId = "addDriverWaypoints", summary = "Add positions with a driver's link")
     @APIResponseSchema(value = WaypointsAdded.class, responseCode = "200")
     public Response add(DriverWaypointsRequest request, @BeanParam AnswerLanguage language) {
-        return links.add(request.link(), PositionRequest.read(request.points(), request.datum(), clock.millis()))
+        return driverLinkService
+                .add(request.link(), PositionRequest.read(request.points(), request.datum(), clock.millis()))
                 .map(added -> WaypointsAdded.of(added, language))
-                .orElseGet(() -> Answers.refused(
-                        "LINK_ENDED", "The link has ended", List.of(Answers.Fault.of("link", "transport.link-ended"))));
+                .orElseGet(() -> RestResponses.refused(
+                        "LINK_ENDED",
+                        "The link has ended",
+                        List.of(RestResponses.Fault.of("link", "transport.link-ended"))));
     }
 }

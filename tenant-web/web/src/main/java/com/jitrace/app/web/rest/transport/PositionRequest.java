@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.transport;
 
 import com.jitrace.app.goods.transport.ReportedPosition;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
@@ -42,7 +42,7 @@ public record PositionRequest(
 
     static List<ReportedPosition> read(List<PositionRequest> points, Optional<String> datum, long now) {
         if (points.size() > POINTS_MAX) {
-            throw Requests.wrongForm("points", "a list of up to " + POINTS_MAX + " positions");
+            throw RequestValidation.wrongForm("points", "a list of up to " + POINTS_MAX + " positions");
         }
         boolean severalUntimed =
                 points.stream().filter(point -> point.time().isEmpty()).count() > 1;
@@ -60,7 +60,7 @@ public record PositionRequest(
     private ReportedPosition read(String datumOfRequest, long now) {
         Optional<Double> north = latitude.flatMap(PositionRequest::number);
         Optional<Double> east = longitude.flatMap(PositionRequest::number);
-        Optional<Long> taken = time().isEmpty() ? Optional.of(now) : Requests.readTime(time().get(), now);
+        Optional<Long> taken = time().isEmpty() ? Optional.of(now) : RequestValidation.readTime(time().get(), now);
         if (north.isEmpty() || east.isEmpty()) {
             return ReportedPosition.unreadable("waypoint.no-position");
         } else if (taken.isEmpty()) {

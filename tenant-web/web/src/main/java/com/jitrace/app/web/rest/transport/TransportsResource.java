@@ -1,22 +1,22 @@
 package com.jitrace.app.web.rest.transport;
 
-import com.jitrace.app.goods.transport.AddingWaypoints;
-import com.jitrace.app.goods.transport.ArrangingTransports;
-import com.jitrace.app.goods.transport.DriverLinks;
-import com.jitrace.app.goods.transport.Forwarding;
+import com.jitrace.app.goods.transport.DriverLinkService;
+import com.jitrace.app.goods.transport.ForwarderDetails;
 import com.jitrace.app.goods.transport.OpenShipment;
 import com.jitrace.app.goods.transport.Transport;
 import com.jitrace.app.goods.transport.TransportQueries;
+import com.jitrace.app.goods.transport.TransportService;
 import com.jitrace.app.goods.transport.Waypoint;
+import com.jitrace.app.goods.transport.WaypointService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.ListAnswer;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.ListResponse;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -80,9 +80,9 @@ public class TransportsResource {
             Optional<String> trackingNumber,
             Optional<Boolean> byAir) {
         /** Either of the first two fields replaces the forwarder. */
-        private Forwarding over(Transport present) {
+        private ForwarderDetails over(Transport present) {
             boolean same = forwarder.isEmpty() && forwarderName.isEmpty();
-            return new Forwarding(
+            return new ForwarderDetails(
                     same ? present.forwarder() : forwarder.orElse(""),
                     same && present.forwarder().isEmpty() ? present.forwarderName() : forwarderName.orElse(""),
                     trackingNumber.orElse(present.trackingNumber()),
@@ -101,7 +101,7 @@ public class TransportsResource {
             Optional<String> datum) {}
 
     public record WaypointAnswer(
-            TransportAnswer.TransportPosition position,
+            TransportResponse.TransportPosition position,
             long storedAt,
             Waypoint.WaypointSource source,
 
@@ -112,7 +112,7 @@ public class TransportsResource {
             boolean certified) {
         static WaypointAnswer of(Waypoint point, boolean certified) {
             return new WaypointAnswer(
-                    TransportAnswer.TransportPosition.of(point.fix()),
+                    TransportResponse.TransportPosition.of(point.fix()),
                     point.storedAt(),
                     point.source(),
                     point.jumpKm(),
@@ -136,13 +136,13 @@ public class TransportsResource {
     private TransportQueries transportQueries;
 
     @Inject
-    private ArrangingTransports arranging;
+    private TransportService transportService;
 
     @Inject
-    private AddingWaypoints adding;
+    private WaypointService waypointService;
 
     @Inject
-    private DriverLinks links;
+    private DriverLinkService driverLinkService;
 
     @Inject
     private Clock clock;
@@ -150,26 +150,26 @@ public class TransportsResource {
     @GET
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listTransports", summary = "List transports, newest first")
-    @APIResponseSchema(value = TransportAnswer[].class, responseCode = "200")
+    @APIResponseSchema(value = TransportResponse[].class, responseCode = "200")
     public Response all(
             @QueryParam("q") @DefaultValue("") @Parameter(description = "Part of a tracking number or a company's name")
                     String text,
             @QueryParam("open") @Parameter(description = "true for only those on their way") boolean open,
-            @BeanParam Slice slice) {
+            @BeanParam PageParameters slice) {
         return slice.list(
                 TransportQueries.ROWS_MAX,
                 offset -> transportQueries.list(text, open, offset),
-                one -> TransportAnswer.of(one, clock.millis()));
+                one -> TransportResponse.of(one, clock.millis()));
     }
 
     @GET
     @Path("shipments")
     @Operation(operationId = "listOpenShipments", summary = "List shipments that are in no transport")
     @APIResponseSchema(value = OpenShipmentAnswer[].class, responseCode = "200")
-    public Response shipments(@BeanParam Slice slice) {
+    public Response shipments(@BeanParam PageParameters slice) {
         return slice.list(
                 SHIPMENT_ROWS_MAX,
-                offset -> arranging.openShipments().stream().skip(offset).toList(),
+                offset -> transportService.openShipments().stream().skip(offset).toList(),
                 one -> new OpenShipmentAnswer(
                         one.id(), one.sender(), one.receiver(), one.despatch(), one.shippedAt(), one.items()));
     }
@@ -194,7 +194,7 @@ public class TransportsResource {
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "openTransport", summary = "Put shipments into a transport", description = """
             Each pair of sender and receiver gets one.
 
@@ -210,16 +210,16 @@ public class TransportsResource {
     @RequestBody(content = @Content(example = """
             {"despatch": "80012345", "forwarderName": "Nordfracht", "trackingNumber": "TR-4711"}
             """))
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response open(TransportRequest request) {
         if (request.to().isEmpty()
                 && request.despatch().isEmpty()
                 && request.shipments().isEmpty()) {
-            throw Requests.missing("to");
+            throw RequestValidation.missing("to");
         }
-        return ListAnswer.of(arranging.open(
+        return ListResponse.of(transportService.open(
                 request::takes,
-                new Forwarding(
+                new ForwarderDetails(
                         request.forwarder().orElse(""),
                         request.forwarderName().orElse(""),
                         request.trackingNumber().orElse(""),
@@ -230,44 +230,45 @@ public class TransportsResource {
     @Path("{id}")
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "getTransport", summary = "Get a transport with its last position")
-    public TransportAnswer one(@PathParam("id") String id) {
-        return TransportAnswer.of(transportQueries.find(id).orElseThrow(Requests::notFound), clock.millis());
+    public TransportResponse one(@PathParam("id") String id) {
+        return TransportResponse.of(transportQueries.find(id).orElseThrow(RequestValidation::notFound), clock.millis());
     }
 
     @POST
     @Path("{id}")
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "changeTransport", summary = "Change forwarder or tracking number")
-    @APIResponseSchema(value = ListAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = ListResponse.class, responseCode = "200")
     public Response change(@PathParam("id") String id, ForwardingRequest request) {
-        return ListAnswer.of(transportQueries
+        return ListResponse.of(transportQueries
                 .find(id)
-                .flatMap(found -> arranging.change(id, request.over(found.transport())))
-                .orElseThrow(Requests::notFound));
+                .flatMap(found -> transportService.change(id, request.over(found.transport())))
+                .orElseThrow(RequestValidation::notFound));
     }
 
     @POST
     @Path("{id}/endings")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "endTransport", summary = "End a transport without a receipt")
     public void end(@PathParam("id") String id) {
-        if (!arranging.end(id)) {
-            throw Requests.notFound();
+        if (!transportService.end(id)) {
+            throw RequestValidation.notFound();
         }
     }
 
     @POST
     @Path("{id}/links")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(
             operationId = "createDriverLink",
             summary = "Make the driver's link",
             description = "It replaces the earlier one.")
     public DriverLinkAnswer link(@PathParam("id") String id) {
-        return links.create(id)
+        return driverLinkService
+                .create(id)
                 .map(link -> new DriverLinkAnswer(link.url(), link.expires()))
-                .orElseThrow(Requests::notFound);
+                .orElseThrow(RequestValidation::notFound);
     }
 
     @GET
@@ -275,17 +276,17 @@ public class TransportsResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
     @Operation(operationId = "listWaypoints", summary = "List waypoints as they arrived")
     @APIResponseSchema(value = WaypointAnswer[].class, responseCode = "200")
-    public Response waypoints(@PathParam("id") String id, @BeanParam Slice slice) {
+    public Response waypoints(@PathParam("id") String id, @BeanParam PageParameters slice) {
         return slice.list(
                 TransportQueries.WAYPOINT_ROWS_MAX,
-                offset -> transportQueries.places(id, offset).orElseThrow(Requests::notFound),
+                offset -> transportQueries.places(id, offset).orElseThrow(RequestValidation::notFound),
                 one -> WaypointAnswer.of(one.getKey(), one.getValue()));
     }
 
     @POST
     @Path("{id}/waypoints")
     @Consumes("application/json")
-    @NeedsScope(Scope.CAPTURE)
+    @NeedsScope(ApiKeyScope.CAPTURE)
     @Operation(operationId = "addWaypoints", summary = "Add positions", description = """
             Good points are stored even if others are refused.
 
@@ -320,8 +321,9 @@ public class TransportsResource {
                 ? Waypoint.WaypointSource.APP
                 : Waypoint.WaypointSource.REST;
         return WaypointsAdded.of(
-                adding.add(id, PositionRequest.read(request.points(), request.datum(), clock.millis()), source)
-                        .orElseThrow(Requests::notFound),
+                waypointService
+                        .add(id, PositionRequest.read(request.points(), request.datum(), clock.millis()), source)
+                        .orElseThrow(RequestValidation::notFound),
                 language);
     }
 }

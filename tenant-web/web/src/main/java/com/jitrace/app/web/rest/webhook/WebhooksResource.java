@@ -3,21 +3,21 @@ package com.jitrace.app.web.rest.webhook;
 import com.jitrace.app.exchange.webhook.ChatForm;
 import com.jitrace.app.exchange.webhook.ChatFormat;
 import com.jitrace.app.exchange.webhook.ChatSettings;
-import com.jitrace.app.exchange.webhook.ListingWebhooks;
 import com.jitrace.app.exchange.webhook.LoggedMessage;
-import com.jitrace.app.exchange.webhook.ManagingWebhooks;
-import com.jitrace.app.exchange.webhook.ResendingMessages;
 import com.jitrace.app.exchange.webhook.WebhookForm;
+import com.jitrace.app.exchange.webhook.WebhookLogService;
+import com.jitrace.app.exchange.webhook.WebhookResendService;
+import com.jitrace.app.exchange.webhook.WebhookService;
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.notification.NotificationTopic;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -70,17 +70,17 @@ public class WebhooksResource {
             Optional<String> signingSecret) {
         WebhookForm form() {
             if (topics.isPresent() || language.isPresent() || signingSecret.isPresent()) {
-                throw Requests.wrongForm("format", "named beside topics, language or signingSecret");
+                throw RequestValidation.wrongForm("format", "named beside topics, language or signingSecret");
             }
             return new WebhookForm(label.orElse(""), url, types.orElse(List.of()));
         }
 
         ChatForm chatForm(ChatFormat service) {
             if (!types.orElse(List.of()).isEmpty()) {
-                throw Requests.wrongForm("types", "left out for a chat, which has topics");
+                throw RequestValidation.wrongForm("types", "left out for a chat, which has topics");
             }
             Language chosen = Language.named(language.orElse("en"))
-                    .orElseThrow(() -> Requests.wrongForm("language", "en or zh-CN"));
+                    .orElseThrow(() -> RequestValidation.wrongForm("language", "en or zh-CN"));
             return new ChatForm(
                     label.orElse(""),
                     url,
@@ -105,157 +105,164 @@ public class WebhooksResource {
             @Schema(description = "How many were queued") long messages) {}
 
     @Inject
-    private ManagingWebhooks managing;
+    private WebhookService webhookService;
 
     @Inject
-    private ListingWebhooks listing;
+    private WebhookLogService webhookLogService;
 
     @Inject
-    private ResendingMessages resending;
+    private WebhookResendService webhookResendService;
 
     @GET
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "listWebhooks", summary = "List webhooks")
-    public List<WebhookAnswer> all() {
-        return listing.all().stream().map(WebhookAnswer::of).toList();
+    public List<WebhookResponse> all() {
+        return webhookLogService.all().stream().map(WebhookResponse::of).toList();
     }
 
     @POST
     @Consumes("application/json")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "addWebhook", summary = "Add a webhook")
     @RequestBody(content = @Content(example = """
             {"url": "https://erp.example.com/hooks", "types": ["alert.raised", "despatch.*"]}
             """))
     @APIResponseSchema(value = WebhookSecret.class, responseCode = "201")
     public Response add(WebhookRequest request) {
-        ManagingWebhooks.Outcome outcome = request.format()
+        WebhookService.Outcome outcome = request.format()
                 .map(request::chatForm)
-                .map(managing::add)
-                .orElseGet(() -> managing.add(request.form()));
+                .map(webhookService::add)
+                .orElseGet(() -> webhookService.add(request.form()));
         return switch (outcome) {
-            case ManagingWebhooks.Added added -> created(added.id(), added.secret());
-            case ManagingWebhooks.NotSaved not -> refused(not);
+            case WebhookService.Added added -> created(added.id(), added.secret());
+            case WebhookService.NotSaved not -> refused(not);
         };
     }
 
     @GET
     @Path("{id}")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "readWebhook", summary = "Read a webhook")
-    public WebhookAnswer one(@PathParam("id") String id) {
-        return listing.find(id).map(WebhookAnswer::of).orElseThrow(Requests::notFound);
+    public WebhookResponse one(@PathParam("id") String id) {
+        return webhookLogService.find(id).map(WebhookResponse::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
     @Path("{id}")
     @Consumes("application/json")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "changeWebhook", summary = "Replace address, name and types")
-    @APIResponseSchema(value = WebhookAnswer.class, responseCode = "200")
+    @APIResponseSchema(value = WebhookResponse.class, responseCode = "200")
     public Response change(@PathParam("id") String id, WebhookRequest request) {
-        requireFound(listing.find(id).isPresent());
-        Optional<ManagingWebhooks.NotSaved> fault = request.format().isPresent()
-                ? managing.change(id, request.chatForm(request.format().get()))
-                : managing.change(id, request.form());
+        requireFound(webhookLogService.find(id).isPresent());
+        Optional<WebhookService.NotSaved> fault = request.format().isPresent()
+                ? webhookService.change(id, request.chatForm(request.format().get()))
+                : webhookService.change(id, request.form());
         return fault.map(WebhooksResource::refused)
                 .orElseGet(() -> Response.ok(one(id)).build());
     }
 
     @DELETE
     @Path("{id}")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "deleteWebhook", summary = "Delete a webhook and its log")
     public void delete(@PathParam("id") String id) {
-        requireFound(managing.delete(id));
+        requireFound(webhookService.delete(id));
     }
 
     @POST
     @Path("{id}/enablings")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "enableWebhook", summary = "Switch a webhook on")
     public void enable(@PathParam("id") String id) {
-        requireFound(managing.switchOn(id));
+        requireFound(webhookService.switchOn(id));
     }
 
     @POST
     @Path("{id}/disablings")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "disableWebhook", summary = "Switch a webhook off")
     public void disable(@PathParam("id") String id) {
-        requireFound(managing.switchOff(id));
+        requireFound(webhookService.switchOff(id));
     }
 
     @POST
     @Path("{id}/secrets")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "rotateWebhookSecret", summary = "Make a new secret")
     @APIResponseSchema(value = WebhookSecret.class, responseCode = "201")
     public Response rotate(@PathParam("id") String id) {
-        if (listing.find(id)
+        if (webhookLogService
+                .find(id)
                 .filter(listed -> listed.webhook().chat().isPresent())
                 .isPresent()) {
-            return refused(new ManagingWebhooks.NotSaved("", "webhook.no-own-secret"));
+            return refused(new WebhookService.NotSaved("", "webhook.no-own-secret"));
         }
-        return created(id, managing.rotateSecret(id).orElseThrow(Requests::notFound));
+        return created(id, webhookService.rotateSecret(id).orElseThrow(RequestValidation::notFound));
     }
 
     @POST
     @Path("{id}/tests")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "testWebhook", summary = "Send a test and wait for the answer")
     public WebhookDelivery.DeliveryAttempt test(@PathParam("id") String id) {
-        return resending.test(id).map(WebhookDelivery.DeliveryAttempt::of).orElseThrow(Requests::notFound);
+        return webhookResendService
+                .test(id)
+                .map(WebhookDelivery.DeliveryAttempt::of)
+                .orElseThrow(RequestValidation::notFound);
     }
 
     @GET
     @Path("{id}/deliveries")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "listWebhookDeliveries", summary = "List messages and attempts")
     @APIResponseSchema(value = WebhookDelivery[].class, responseCode = "200")
     public Response log(
             @PathParam("id") String id,
             @QueryParam("state") @Parameter(description = "PENDING, DELIVERED or FAILED") @Nullable String state,
-            @BeanParam Slice slice) {
-        requireFound(listing.find(id).isPresent());
+            @BeanParam PageParameters slice) {
+        requireFound(webhookLogService.find(id).isPresent());
         Optional<LoggedMessage.State> wanted = Stream.of(LoggedMessage.State.values())
                 .filter(one -> one.name().equalsIgnoreCase(state))
                 .findFirst();
         if (state != null && wanted.isEmpty()) {
-            throw Requests.refuse("FIELD_FORM", "The parameter \"state\" must be PENDING, DELIVERED or FAILED.");
+            throw RequestValidation.refuse(
+                    "FIELD_FORM", "The parameter \"state\" must be PENDING, DELIVERED or FAILED.");
         }
         return slice.list(
                 ListQuery.PAGE_ROWS_MAX,
-                offset -> listing.log(id, wanted, ListQuery.skipping(offset)).rows(),
+                offset -> webhookLogService
+                        .log(id, wanted, ListQuery.skipping(offset))
+                        .rows(),
                 WebhookDelivery::of);
     }
 
     @POST
     @Path("{id}/replays")
     @Consumes("application/json")
-    @NeedsScope(Scope.EXCHANGE)
+    @NeedsScope(ApiKeyScope.EXCHANGE)
     @Operation(operationId = "replayWebhook", summary = "Send messages again")
     public ReplayAnswer replay(@PathParam("id") String id, ReplayRequest request) {
-        return queue(id, request).map(ReplayAnswer::new).orElseThrow(Requests::notFound);
+        return queue(id, request).map(ReplayAnswer::new).orElseThrow(RequestValidation::notFound);
     }
 
     private Optional<Long> queue(String id, ReplayRequest request) {
         boolean span = request.from().isPresent() || request.until().isPresent();
         if (request.message().isEmpty()) {
             return span
-                    ? resending.replayBetween(
+                    ? webhookResendService.replayBetween(
                             id, request.from().orElse(0L), request.until().orElse(Long.MAX_VALUE))
-                    : resending.replayUndelivered(id);
+                    : webhookResendService.replayUndelivered(id);
         }
         if (span) {
-            throw Requests.wrongForm("message", "left out beside a time span");
+            throw RequestValidation.wrongForm("message", "left out beside a time span");
         }
-        return resending.replay(id, request.message().get()).filter(count -> count > 0);
+        return webhookResendService.replay(id, request.message().get()).filter(count -> count > 0);
     }
 
     private static void requireFound(boolean found) {
         if (!found) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
     }
 
@@ -265,7 +272,8 @@ public class WebhooksResource {
                 .build();
     }
 
-    private static Response refused(ManagingWebhooks.NotSaved not) {
-        return Answers.refused("NOT_STORED", "Nothing was stored", List.of(Answers.Fault.of(not.field(), not.code())));
+    private static Response refused(WebhookService.NotSaved not) {
+        return RestResponses.refused(
+                "NOT_STORED", "Nothing was stored", List.of(RestResponses.Fault.of(not.field(), not.code())));
     }
 }

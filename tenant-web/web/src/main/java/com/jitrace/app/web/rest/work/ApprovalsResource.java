@@ -4,9 +4,9 @@ import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
-import com.jitrace.app.organisation.approval.TwoPersons;
-import com.jitrace.app.web.rest.Answers;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.RestResponses;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import jakarta.enterprise.context.RequestScoped;
@@ -78,23 +78,23 @@ public class ApprovalsResource {
             boolean approve) {}
 
     @Inject
-    private TwoPersons twoPersons;
+    private ApprovalService approvalService;
 
     @GET
     @Operation(
             operationId = "listApprovals",
             summary = "List requests that need two people",
             description = "Those that the caller made or can decide, among the organisation's newest "
-                    + TwoPersons.ROWS_MAX + ".")
+                    + ApprovalService.ROWS_MAX + ".")
     public List<ApprovalAnswer> all() {
-        return twoPersons.all().stream().map(ApprovalAnswer::of).toList();
+        return approvalService.all().stream().map(ApprovalAnswer::of).toList();
     }
 
     @GET
     @Path("{id}")
     @Operation(operationId = "getApproval", summary = "Get a request that needs two people")
     public ApprovalAnswer one(@PathParam("id") String id) {
-        return twoPersons.find(id).map(ApprovalAnswer::of).orElseThrow(Requests::notFound);
+        return approvalService.find(id).map(ApprovalAnswer::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
@@ -110,28 +110,28 @@ public class ApprovalsResource {
             """))
     @APIResponseSchema(value = ApprovalAnswer.class, responseCode = "200")
     public Response decide(@PathParam("id") String id, ApprovalDecision decision) {
-        return answer(twoPersons.decide(id, decision.approve()));
+        return answer(approvalService.decide(id, decision.approve()));
     }
 
-    private static Response answer(TwoPersons.Decision decision) {
-        if (decision instanceof TwoPersons.Decided decided) {
+    private static Response answer(ApprovalService.Decision decision) {
+        if (decision instanceof ApprovalService.Decided decided) {
             return Response.ok(ApprovalAnswer.of(decided.request())).build();
-        } else if (decision instanceof TwoPersons.Hindered hindered) {
-            return Answers.refused(
+        } else if (decision instanceof ApprovalService.Hindered hindered) {
+            return RestResponses.refused(
                     "HINDERED",
                     "It cannot be done now",
-                    List.of(Answers.Fault.of(
+                    List.of(RestResponses.Fault.of(
                             "", hindered.code(), hindered.arguments().toArray())));
-        } else if (decision instanceof TwoPersons.OwnRequest) {
+        } else if (decision instanceof ApprovalService.OwnRequest) {
             return RestProblems.response(new Problem(
                     403, "OWN_REQUEST", "Your own request", "Somebody else must decide what you asked for."));
-        } else if (decision instanceof TwoPersons.AlreadyDecided already) {
+        } else if (decision instanceof ApprovalService.AlreadyDecided already) {
             return RestProblems.response(new Problem(
                     409,
                     "ALREADY_DECIDED",
                     "Decided before",
                     "The request is " + already.request().state() + " since before."));
         }
-        throw Requests.notFound();
+        throw RequestValidation.notFound();
     }
 }

@@ -1,12 +1,12 @@
 package com.jitrace.app.web.rest.work;
 
-import com.jitrace.app.insight.feed.FollowingEvents;
+import com.jitrace.app.insight.feed.EventFeedService;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.StoredEvent;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
@@ -58,7 +58,7 @@ public class EventsResource {
     }
 
     @Inject
-    private FollowingEvents following;
+    private EventFeedService eventFeedService;
 
     @GET
     @Operation(operationId = "listEvents", summary = "List the events after a sequence number", description = """
@@ -149,10 +149,11 @@ public class EventsResource {
             @QueryParam("type") @Parameter(description = "Only events of this type; may be repeated") Set<String> types,
             @QueryParam("limit") @Parameter(description = "Fewer events than " + EVENTS_MAX) @Nullable String limit) {
         if (!after.matches("[0-9]{1,18}")) {
-            throw Requests.refuse("FIELD_FORM", "The parameter \"after\" must be 0, or \"next\" of the last answer.");
+            throw RequestValidation.refuse(
+                    "FIELD_FORM", "The parameter \"after\" must be 0, or \"next\" of the last answer.");
         }
         long last = Long.parseLong(after);
-        List<StoredEvent> events = following.list(last, types, Slice.rows(limit, EVENTS_MAX));
+        List<StoredEvent> events = eventFeedService.list(last, types, PageParameters.rows(limit, EVENTS_MAX));
         return new EventPage(
                 events.stream().map(EventAnswer::of).toList(),
                 events.isEmpty() ? last : events.getLast().number());

@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.work;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.job.Job;
-import com.jitrace.app.organisation.job.JobHistory;
-import com.jitrace.app.organisation.job.Jobs;
-import com.jitrace.app.web.rest.Downloads;
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.organisation.job.JobHistoryService;
+import com.jitrace.app.organisation.job.JobService;
+import com.jitrace.app.web.rest.FileDownloads;
+import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestProblems;
 import com.jitrace.app.web.security.operation.NeedsScope;
@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
 @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
 public class JobsResource {
     @Inject
-    private Jobs jobs;
+    private JobService jobService;
 
     @Inject
-    private JobHistory history;
+    private JobHistoryService jobHistoryService;
 
     @GET
     @Allowed({
@@ -57,15 +57,17 @@ public class JobsResource {
     @Operation(
             operationId = "listJobs",
             summary = "List jobs",
-            description = "Newest first, " + Jobs.ROWS_MAX + " in an answer.")
+            description = "Newest first, " + JobService.ROWS_MAX + " in an answer.")
     @APIResponse(
             responseCode = "200",
             headers = @Header(name = "Link", description = OlderRows.LINK, schema = @Schema(type = SchemaType.STRING)),
-            content = @Content(schema = @Schema(implementation = JobAnswer[].class)))
+            content = @Content(schema = @Schema(implementation = JobResponse[].class)))
     public Response newest(@QueryParam("before") @Parameter(description = OlderRows.BEFORE) @Nullable String before) {
-        List<Job> rows = before == null ? jobs.newest() : history.page(before).orElseThrow(OlderRows::unknownRow);
+        List<Job> rows = before == null
+                ? jobService.newest()
+                : jobHistoryService.page(before).orElseThrow(OlderRows::unknownRow);
         return OlderRows.answer(
-                rows.stream().map(JobAnswer::of).toList(), Jobs.ROWS_MAX, last -> "jobs?before=" + last.id());
+                rows.stream().map(JobResponse::of).toList(), JobService.ROWS_MAX, last -> "jobs?before=" + last.id());
     }
 
     @GET
@@ -80,33 +82,33 @@ public class JobsResource {
         Role.AUDITOR
     })
     @Operation(operationId = "getJob", summary = "Get a job's state, progress and result")
-    public JobAnswer one(@PathParam("id") String id) {
-        return jobs.find(id).map(JobAnswer::of).orElseThrow(Requests::notFound);
+    public JobResponse one(@PathParam("id") String id) {
+        return jobService.find(id).map(JobResponse::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
     @Path("{id}/cancellations")
     @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
-    @NeedsScope(Scope.CODES)
+    @NeedsScope(ApiKeyScope.CODES)
     @Operation(
             operationId = "cancelJob",
             summary = "Cancel a job",
             description = "For whoever started it, and for administrators. A job that has ended answers 409 JOB_OVER.")
-    @APIResponseSchema(value = JobAnswer.class, responseCode = "202")
+    @APIResponseSchema(value = JobResponse.class, responseCode = "202")
     public Response cancel(@PathParam("id") String id) {
-        Jobs.Cancelling outcome = jobs.cancel(id);
-        if (outcome instanceof Jobs.Cancelled || outcome instanceof Jobs.Stopping) {
+        JobService.Cancelling outcome = jobService.cancel(id);
+        if (outcome instanceof JobService.Cancelled || outcome instanceof JobService.Stopping) {
             return Response.accepted(one(id))
                     .location(URI.create("/api/v1/jobs/" + id))
                     .build();
-        } else if (outcome instanceof Jobs.Over) {
+        } else if (outcome instanceof JobService.Over) {
             return RestProblems.response(
                     new Problem(409, "JOB_OVER", "Too late", "The job was over before it could be cancelled."));
-        } else if (outcome instanceof Jobs.NotYours) {
+        } else if (outcome instanceof JobService.NotYours) {
             return RestProblems.response(new Problem(
                     403, "NOT_YOUR_JOB", "Not your job", "Whoever started it or an administrator cancels it."));
         }
-        throw Requests.notFound();
+        throw RequestValidation.notFound();
     }
 
     @GET
@@ -121,6 +123,6 @@ public class JobsResource {
             description = "The file, with its own media type",
             content = @Content(mediaType = "*/*"))
     public Response result(@PathParam("id") String id) {
-        return jobs.result(id).map(Downloads::stream).orElseThrow(Requests::notFound);
+        return jobService.result(id).map(FileDownloads::stream).orElseThrow(RequestValidation::notFound);
     }
 }

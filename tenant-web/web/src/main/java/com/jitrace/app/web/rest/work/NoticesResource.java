@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.work;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.web.security.operation.NeedsScope;
 import jakarta.enterprise.context.RequestScoped;
@@ -76,7 +76,7 @@ public class NoticesResource {
     @POST
     @Path("seen")
     @Consumes("application/json")
-    @NeedsScope(Scope.READ)
+    @NeedsScope(ApiKeyScope.READ)
     @Operation(
             operationId = "markNotificationsSeen",
             summary = "Mark notifications as seen",

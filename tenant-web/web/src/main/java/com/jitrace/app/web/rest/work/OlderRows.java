@@ -1,13 +1,13 @@
 package com.jitrace.app.web.rest.work;
 
-import com.jitrace.app.web.rest.Requests;
+import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Lists that begin with the newest row: a full answer has a {@code Link} whose {@code ?before=} gives the older rows (RFC 8288). */
+/** Lists that begin with the newest row: a full answer has a {@code BrandLink} whose {@code ?before=} gives the older rows (RFC 8288). */
 final class OlderRows {
     static final String LINK = "In a full answer: the address of the older rows, with rel=\"next\"";
     static final String BEFORE = "Only rows that are older than the one with this id";
@@ -25,7 +25,7 @@ final class OlderRows {
     }
 
     static WebApplicationException unknownRow() {
-        return Requests.refuse("FIELD_FORM", "The parameter \"before\" must be the id of a row of this list.");
+        return RequestValidation.refuse("FIELD_FORM", "The parameter \"before\" must be the id of a row of this list.");
     }
 
     /** @param olderThan the address of the rows after this one, below /api/v1/ */

@@ -5,12 +5,12 @@ import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxHistoryQueries;
-import com.jitrace.app.sync.outbox.OutboxRow;
+import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.text.Texts;
 import com.jitrace.app.web.rest.AnswerLanguage;
-import com.jitrace.app.web.rest.Requests;
-import com.jitrace.app.web.rest.Slice;
-import com.jitrace.app.web.rest.work.SubmissionAnswer.SubmissionState;
+import com.jitrace.app.web.rest.PageParameters;
+import com.jitrace.app.web.rest.RequestValidation;
+import com.jitrace.app.web.rest.work.SubmissionResponse.SubmissionState;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.BeanParam;
@@ -57,7 +57,7 @@ public class SubmissionsResource {
     @APIResponse(
             responseCode = "200",
             headers = @Header(name = "Link", description = OlderRows.LINK, schema = @Schema(type = SchemaType.STRING)),
-            content = @Content(schema = @Schema(implementation = SubmissionAnswer[].class)))
+            content = @Content(schema = @Schema(implementation = SubmissionResponse[].class)))
     public Response newest(
             @QueryParam("state")
                     @Parameter(
@@ -67,24 +67,24 @@ public class SubmissionsResource {
                     String state,
             @QueryParam("before") @Parameter(description = OlderRows.BEFORE) @Nullable String before,
             @QueryParam("limit") @Parameter(description = "Fewer rows than " + ROWS_MAX) @Nullable String limit) {
-        int rowsMax = Slice.rows(limit, ROWS_MAX);
-        List<SubmissionAnswer> rows =
+        int rowsMax = PageParameters.rows(limit, ROWS_MAX);
+        List<SubmissionResponse> rows =
                 outboxHistoryQueries
                         .before(user.required().organisation(), OlderRows.before(before), states(state), rowsMax)
                         .stream()
-                        .map(row -> SubmissionAnswer.of(row, Optional.empty()))
+                        .map(row -> SubmissionResponse.of(row, Optional.empty()))
                         .toList();
         String same = (state == null ? "" : "&state=" + state) + (rowsMax < ROWS_MAX ? "&limit=" + rowsMax : "");
         return OlderRows.answer(rows, rowsMax, last -> "submissions?before=" + last.id() + same);
     }
 
-    private static List<OutboxRow.State> states(@Nullable String wanted) {
-        List<OutboxRow.State> states = Stream.of(OutboxRow.State.values())
+    private static List<OutboxMessage.State> states(@Nullable String wanted) {
+        List<OutboxMessage.State> states = Stream.of(OutboxMessage.State.values())
                 .filter(state ->
                         wanted == null || SubmissionState.of(state).name().equals(wanted))
                 .toList();
         if (states.isEmpty()) {
-            throw Requests.refuse("FILTER", "The filter \"state\" must be WAITING, FINAL or REFUSED.");
+            throw RequestValidation.refuse("FILTER", "The filter \"state\" must be WAITING, FINAL or REFUSED.");
         }
         return states;
     }
@@ -104,14 +104,14 @@ public class SubmissionsResource {
             operationId = "getSubmission",
             summary = "Get the state of a submission",
             description = "WAITING, FINAL with its height, or REFUSED with the chain's reason and what to do.")
-    public SubmissionAnswer one(
+    public SubmissionResponse one(
             @PathParam("id") @Parameter(schema = @Schema(type = SchemaType.INTEGER, format = "int64")) String id,
             @BeanParam AnswerLanguage language) {
         if (!id.matches("[0-9]{1,18}")) {
-            throw Requests.notFound();
+            throw RequestValidation.notFound();
         }
-        OutboxRow row =
-                outbox.find(user.required().organisation(), Long.parseLong(id)).orElseThrow(Requests::notFound);
-        return SubmissionAnswer.of(row, Optional.of(row.advice(Texts.in(language.chosen()))));
+        OutboxMessage row = outbox.find(user.required().organisation(), Long.parseLong(id))
+                .orElseThrow(RequestValidation::notFound);
+        return SubmissionResponse.of(row, Optional.of(row.advice(Texts.in(language.chosen()))));
     }
 }

@@ -2,7 +2,7 @@ package com.jitrace.app.web.security.address;
 
 import com.jitrace.app.geo.AddressDatabase;
 import com.jitrace.app.geo.AddressPlace;
-import com.jitrace.app.geo.Areas;
+import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
@@ -63,7 +63,7 @@ public record RegionSources(List<String> headers, Optional<AddressDatabase> data
     private Optional<String> best(HttpServletRequest request, TrustedProxies proxies) {
         Optional<String> named = named(request, proxies);
         return named.filter(Regions::known)
-                .or(() -> lookedUp(request).filter(place -> Areas.contains(named.orElse("*"), place)))
+                .or(() -> lookedUp(request).filter(place -> AreaHierarchy.contains(named.orElse("*"), place)))
                 .or(() -> named);
     }
 

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.security.operation;
 
 import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.account.Scope;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
@@ -50,10 +50,10 @@ public record RestOperation(Method method) {
                 .orElse(List.of());
     }
 
-    public Scope scope() {
+    public ApiKeyScope scope() {
         return annotation(NeedsScope.class)
                 .map(NeedsScope::value)
-                .orElse(verb().equals(HttpMethod.GET) ? Scope.READ : Scope.ALL);
+                .orElse(verb().equals(HttpMethod.GET) ? ApiKeyScope.READ : ApiKeyScope.ALL);
     }
 
     public long bodyBytesMax() {

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.security.signin;
 
-import com.jitrace.app.limit.Busy;
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.KeyHolders;
+import com.jitrace.app.limit.NoFreeSlotException;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.ApiKeyAuthenticator;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInPrincipal;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,15 +16,15 @@ import java.util.stream.Collectors;
 /** Checks passwords and API keys for the container. */
 @ApplicationScoped
 public class AccountStore implements IdentityStore {
-    private final Accounts accounts;
+    private final AccountService accountService;
     private final SignInDelay delay;
-    private final KeyHolders keyHolders;
+    private final ApiKeyAuthenticator apiKeyAuthenticator;
 
     @Inject
-    AccountStore(Accounts accounts, SignInDelay delay, KeyHolders keyHolders) {
-        this.accounts = accounts;
+    AccountStore(AccountService accountService, SignInDelay delay, ApiKeyAuthenticator apiKeyAuthenticator) {
+        this.accountService = accountService;
         this.delay = delay;
-        this.keyHolders = keyHolders;
+        this.apiKeyAuthenticator = apiKeyAuthenticator;
     }
 
     @Override
@@ -36,7 +36,7 @@ public class AccountStore implements IdentityStore {
             return signIn(typed);
         }
         return credential instanceof ApiKeyCredential presented
-                ? keyHolders
+                ? apiKeyAuthenticator
                         .holder(presented.key())
                         .map(holder -> valid(new SignedInPrincipal(holder.who(), holder.scopes(), holder.keyLine())))
                         .orElse(CredentialValidationResult.INVALID_RESULT)
@@ -45,13 +45,13 @@ public class AccountStore implements IdentityStore {
 
     private CredentialValidationResult signIn(UsernamePasswordCredential typed) {
         try {
-            Accounts.SignIn outcome = accounts.signIn(typed.getCaller(), typed.getPasswordAsString());
-            if (outcome instanceof Accounts.Welcome welcome) {
+            AccountService.SignIn outcome = accountService.signIn(typed.getCaller(), typed.getPasswordAsString());
+            if (outcome instanceof AccountService.Welcome welcome) {
                 return valid(new SignedInPrincipal(welcome.who()));
-            } else if (outcome instanceof Accounts.WaitFirst wait) {
+            } else if (outcome instanceof AccountService.WaitFirst wait) {
                 delay.of(wait.seconds());
             }
-        } catch (Busy busy) {
+        } catch (NoFreeSlotException busy) {
             delay.because(busy);
         }
         return CredentialValidationResult.INVALID_RESULT;

@@ -3,12 +3,12 @@ package com.jitrace.app.web.security.signin;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.account.SignedInPrincipal;
-import com.jitrace.app.organisation.factor.Assurances;
-import com.jitrace.app.organisation.signon.SigningOn;
+import com.jitrace.app.organisation.factor.SessionAssuranceService;
+import com.jitrace.app.organisation.signon.SignOnService;
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.web.security.SecurityFilter;
+import com.jitrace.app.web.security.SessionGuard;
 import com.jitrace.app.web.security.SessionTrust;
-import com.jitrace.app.web.security.Sessions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.security.enterprise.AuthenticationStatus;
@@ -30,21 +30,21 @@ import java.util.stream.Collectors;
 public class CallerAuthentication implements HttpAuthenticationMechanism {
     private static final String BEARER = "Bearer ";
     private final IdentityStoreHandler stores;
-    private final Sessions sessions;
-    private final Assurances assurances;
-    private final SigningOn signOn;
+    private final SessionGuard sessions;
+    private final SessionAssuranceService sessionAssuranceService;
+    private final SignOnService signOnService;
     private final DatabaseDeadline.Limit limit;
 
     @Inject
     CallerAuthentication(
             IdentityStoreHandler stores,
-            Sessions sessions,
-            Assurances assurances,
-            SigningOn signOn,
+            SessionGuard sessions,
+            SessionAssuranceService sessionAssuranceService,
+            SignOnService signOnService,
             DatabaseDeadline.Limit limit) {
         this.limit = limit;
-        this.signOn = signOn;
-        this.assurances = assurances;
+        this.signOnService = signOnService;
+        this.sessionAssuranceService = sessionAssuranceService;
         this.stores = stores;
         this.sessions = sessions;
     }
@@ -108,9 +108,9 @@ public class CallerAuthentication implements HttpAuthenticationMechanism {
     }
 
     private boolean isTrusted(HttpServletRequest request, SignedIn who) {
-        String session = Sessions.name(request);
-        Assurances.Level level = assurances.of(session);
-        return (level != Assurances.Level.FEDERATED || signOn.stillBelongs(who))
+        String session = SessionGuard.name(request);
+        SessionAssuranceService.Level level = sessionAssuranceService.of(session);
+        return (level != SessionAssuranceService.Level.FEDERATED || signOnService.stillBelongs(who))
                 && new SessionTrust(session, level).admits(request);
     }
 

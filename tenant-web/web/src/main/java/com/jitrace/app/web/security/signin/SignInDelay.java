@@ -1,6 +1,6 @@
 package com.jitrace.app.web.security.signin;
 
-import com.jitrace.app.limit.Busy;
+import com.jitrace.app.limit.NoFreeSlotException;
 import jakarta.enterprise.context.RequestScoped;
 import java.util.Optional;
 
@@ -8,7 +8,7 @@ import java.util.Optional;
 @RequestScoped
 class SignInDelay {
     private long seconds;
-    private Optional<Busy> busy = Optional.empty();
+    private Optional<NoFreeSlotException> busy = Optional.empty();
 
     long seconds() {
         return seconds;
@@ -18,11 +18,11 @@ class SignInDelay {
         seconds = newSeconds;
     }
 
-    void because(Busy reason) {
+    void because(NoFreeSlotException reason) {
         busy = Optional.of(reason);
     }
 
-    /** Throws {@link Busy} if the password was not checked because the server is busy; such a try counts for nobody. */
+    /** Throws {@link NoFreeSlotException} if the password was not checked because the server is busy; such a try counts for nobody. */
     void throwIfBusy() {
         busy.ifPresent(reason -> {
             throw reason;

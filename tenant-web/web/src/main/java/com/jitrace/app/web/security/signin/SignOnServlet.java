@@ -1,14 +1,14 @@
 package com.jitrace.app.web.security.signin;
 
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.credential.Secrets;
-import com.jitrace.app.organisation.signon.ProviderFault;
-import com.jitrace.app.organisation.signon.SigningOn;
+import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.signon.IdentityProviderException;
+import com.jitrace.app.organisation.signon.SignOnService;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
-import com.jitrace.app.web.security.Answering;
 import com.jitrace.app.web.security.Problem;
+import com.jitrace.app.web.security.ProblemWriter;
 import com.jitrace.app.web.security.Refusal;
-import com.jitrace.app.web.security.Sessions;
+import com.jitrace.app.web.security.SessionGuard;
 import com.jitrace.app.web.security.WebSettings;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
@@ -38,10 +38,10 @@ public class SignOnServlet extends HttpServlet {
     private static final int REMEMBERED_SECONDS = 365 * 24 * 3600;
 
     @Inject
-    private transient SigningOn signOn;
+    private transient SignOnService signOnService;
 
     @Inject
-    private transient SigningIn signIn;
+    private transient SignInFlow signInFlow;
 
     @Inject
     private transient WebSettings settings;
@@ -63,18 +63,18 @@ public class SignOnServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Matcher path = PATH.matcher(String.valueOf(request.getPathInfo()));
         if (!path.matches()) {
-            Answering.answer(request, response, Refusal.of(Problem.of(404)));
+            ProblemWriter.answer(request, response, Refusal.of(Problem.of(404)));
             return;
         }
         OrganisationId organisation = new OrganisationId(path.group(1));
         String next;
         try {
             if (rateLimits.signOn(ClientAddress.of(request)) > 0) {
-                next = FAULT_PAGE + ProviderFault.Reason.TOO_OFTEN;
+                next = FAULT_PAGE + IdentityProviderException.Reason.TOO_OFTEN;
             } else {
                 next = path.group(2) == null ? begin(response, organisation) : finish(request, response, organisation);
             }
-        } catch (ProviderFault fault) {
+        } catch (IdentityProviderException fault) {
             LOG.log(Level.INFO, "a sign-on for {0} failed: {1}", new Object[] {organisation, fault.getMessage()});
             next = FAULT_PAGE + fault.reason();
         }
@@ -82,28 +82,29 @@ public class SignOnServlet extends HttpServlet {
         response.setHeader("Location", next);
     }
 
-    private String begin(HttpServletResponse response, OrganisationId organisation) throws ProviderFault {
-        String attempt = Secrets.random(random);
-        response.addCookie(Sessions.secretCookie(cookieName(), attempt, ATTEMPT_SECONDS_MAX, settings.tls()));
-        return signOn.begin(organisation, attempt).toString();
+    private String begin(HttpServletResponse response, OrganisationId organisation) throws IdentityProviderException {
+        String attempt = SecretTokens.random(random);
+        response.addCookie(SessionGuard.secretCookie(cookieName(), attempt, ATTEMPT_SECONDS_MAX, settings.tls()));
+        return signOnService.begin(organisation, attempt).toString();
     }
 
     private String finish(HttpServletRequest request, HttpServletResponse response, OrganisationId organisation)
-            throws ProviderFault {
-        response.addCookie(Sessions.secretCookie(cookieName(), "", 0, settings.tls()));
+            throws IdentityProviderException {
+        response.addCookie(SessionGuard.secretCookie(cookieName(), "", 0, settings.tls()));
         String attempt = ChoiceCookies.values(request, cookieName()).findFirst().orElse("");
         String state = Objects.toString(request.getParameter("state"), "");
         if (request.getParameter("error") != null) {
-            throw signOn.refusal(
+            throw signOnService.refusal(
                     organisation,
                     attempt,
                     state,
                     request.getParameter("error") + " "
                             + Objects.toString(request.getParameter("error_description"), ""));
         }
-        SignedIn who = signOn.finish(organisation, attempt, state, Objects.toString(request.getParameter("code"), ""));
+        SignedIn who =
+                signOnService.finish(organisation, attempt, state, Objects.toString(request.getParameter("code"), ""));
         ChoiceCookies.keep(response, LAST_ORGANISATION, organisation.value(), REMEMBERED_SECONDS);
-        return signIn.admit(request, response, who) ? "/console/home.xhtml" : "/console/signin.xhtml";
+        return signInFlow.admit(request, response, who) ? "/console/home.xhtml" : "/console/signin.xhtml";
     }
 
     private String cookieName() {

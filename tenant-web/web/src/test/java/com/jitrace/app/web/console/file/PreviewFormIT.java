@@ -2,9 +2,9 @@ package com.jitrace.app.web.console.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.fileimport.ImportingMovements;
+import com.jitrace.app.goods.fileimport.MovementImportService;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.importing.ImportOutcome;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -21,9 +21,9 @@ class PreviewFormIT {
         TestBrand brand = TestBrand.shared();
         Batch tea = brand.issued(brand.product("Tea"), 2);
         byte[] file = ("code,作废状态\n" + tea.code(0) + ",未作废\n" + tea.code(1) + ",已作废").getBytes(StandardCharsets.UTF_8);
-        ImportOutcome.Preview preview = (ImportOutcome.Preview) brand.organisation.as(
+        ImportResult.Preview preview = (ImportResult.Preview) brand.organisation.as(
                 Role.BRAND_ADMIN,
-                () -> TestApplication.running().the(ImportingMovements.class).read("release", file, ZoneOffset.UTC));
+                () -> TestApplication.running().the(MovementImportService.class).read("release", file, ZoneOffset.UTC));
 
         PreviewForm form = new PreviewForm(preview.check(), Texts.in(Language.ENGLISH));
         assertThat(form.columns().get(1).meanings())

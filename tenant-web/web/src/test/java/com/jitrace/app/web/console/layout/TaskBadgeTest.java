@@ -3,16 +3,16 @@ package com.jitrace.app.web.console.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertQueries;
-import com.jitrace.app.consumer.report.Answered;
-import com.jitrace.app.consumer.report.HandlingReports;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportService;
+import com.jitrace.app.consumer.report.ReportHandlingService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
-import com.jitrace.app.consumer.report.Reporting;
+import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.approval.TwoPersons;
-import com.jitrace.app.supply.quality.ReadingNotices;
+import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.supply.quality.QualityNoticeViewService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -40,12 +40,12 @@ class TaskBadgeTest {
         assertThat(count(Role.BRAND_ADMIN)).isZero();
 
         APPLICATION
-                .the(Reporting.class)
+                .the(ProblemReportService.class)
                 .report(
                         new ProblemReport.Subject("", wine.code(1), "OPEN"),
                         new ReportWords(ReportKind.OTHER, "It leaks", "Kiosk", "", ""),
                         List.of(),
-                        new Answered("en", "{}", new byte[0]));
+                        new ReportedVerdict("en", "{}", new byte[0]));
         assertThat(count(Role.BRAND_USER)).isOne();
 
         BRAND.user
@@ -65,9 +65,9 @@ class TaskBadgeTest {
                 () -> new TaskBadge(
                                 APPLICATION.the(CurrentUser.class),
                                 APPLICATION.the(AlertQueries.class),
-                                APPLICATION.the(TwoPersons.class),
-                                APPLICATION.the(ReadingNotices.class),
-                                APPLICATION.the(HandlingReports.class))
+                                APPLICATION.the(ApprovalService.class),
+                                APPLICATION.the(QualityNoticeViewService.class),
+                                APPLICATION.the(ReportHandlingService.class))
                         .count());
     }
 }

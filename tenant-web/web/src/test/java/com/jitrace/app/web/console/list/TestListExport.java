@@ -1,11 +1,11 @@
 package com.jitrace.app.web.console.list;
 
-import com.jitrace.app.insight.export.ExportingLists;
+import com.jitrace.app.insight.export.ListExportService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.table.SheetFormat;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.web.console.layout.Here;
+import com.jitrace.app.web.console.layout.PageAddress;
 import com.jitrace.app.web.console.layout.Shell;
 import com.jitrace.app.web.testing.ApiClient;
 import jakarta.el.BeanNameELResolver;
@@ -52,7 +52,7 @@ public final class TestListExport {
         TestApplication application = TestApplication.running();
         // the pages read the settings of the web, which get their port when the site starts
         ApiClient.VISITOR.get("/started.txt");
-        application.the(Here.class).assume(URI.create("/console/home.xhtml"));
+        application.the(PageAddress.class).assume(URI.create("/console/home.xhtml"));
         application.the(Shell.class).assume(language);
         try {
             Element page = Jsoup.parse(Files.readString(PAGES.resolve(facelet)), "", Parser.xmlParser());
@@ -60,13 +60,13 @@ public final class TestListExport {
                     page.select("j|list#" + id).getFirst(),
                     new BeanNameELResolver(new NamedBeans(application.the(BeanManager.class))),
                     application.the(Shell.class));
-            ListQuery query = new ListAddress(application.the(Here.class), "").query();
+            ListQuery query = new ListAddress(application.the(PageAddress.class), "").query();
             ByteArrayOutputStream file = new ByteArrayOutputStream();
             reader.export(
                     file,
                     format,
                     reader.columns().stream().map(ColumnValue::name).toList(),
-                    reader.read(query.upTo(ExportingLists.ROWS_MAX)).rows().stream());
+                    reader.read(query.upTo(ListExportService.ROWS_MAX)).rows().stream());
             return file.toByteArray();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

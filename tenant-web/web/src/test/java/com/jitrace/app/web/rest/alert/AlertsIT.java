@@ -3,9 +3,9 @@ package com.jitrace.app.web.rest.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.channel.detection.WatchingShipments;
-import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.channel.detection.ShipmentAlertListener;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -107,7 +107,7 @@ class AlertsIT {
         check(bottles, 1, "CN-BJ");
         check(bottles, 2, SICHUAN);
         check(bottles, 2, "CN-SH");
-        Visit atHome = phone();
+        PageVisit atHome = phone();
         check(bottles, 3, SICHUAN, atHome);
         pass(Duration.ofDays(1));
         check(bottles, 3, SICHUAN, atHome);
@@ -193,7 +193,7 @@ class AlertsIT {
                         bottles,
                         0,
                         PROVINCES.get(i % PROVINCES.size()),
-                        new Visit("192.0.2." + i % 250, "Mozilla/5.0 (browser " + i + ")", true)));
+                        new PageVisit("192.0.2." + i % 250, "Mozilla/5.0 (browser " + i + ")", true)));
 
         assertThat(alerts()).isEmpty();
         assertThat(bottles.state(0)).isEqualTo("OPEN");
@@ -270,8 +270,8 @@ class AlertsIT {
         return bottles;
     }
 
-    private static Visit phone() {
-        return new Visit(
+    private static PageVisit phone() {
+        return new PageVisit(
                 "2001:db8:" + Integer.toHexString(SUBNETS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
     }
 
@@ -279,8 +279,10 @@ class AlertsIT {
         check(batch, index, region, phone());
     }
 
-    private static void check(Batch batch, int index, String region, Visit visit) {
-        APPLICATION.the(Verifying.class).check(Optional.empty(), batch.code(index), CheckLocation.named(region), visit);
+    private static void check(Batch batch, int index, String region, PageVisit visit) {
+        APPLICATION
+                .the(VerdictService.class)
+                .check(Optional.empty(), batch.code(index), CheckLocation.named(region), visit);
     }
 
     private static void pass(Duration time) {
@@ -299,7 +301,7 @@ class AlertsIT {
     }
 
     private static void review() {
-        APPLICATION.the(WatchingShipments.class).review(BRAND.organisation.id());
+        APPLICATION.the(ShipmentAlertListener.class).review(BRAND.organisation.id());
     }
 
     /** The open alerts about this test's product. */

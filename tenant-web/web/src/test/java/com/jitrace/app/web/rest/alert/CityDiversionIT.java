@@ -2,16 +2,16 @@ package com.jitrace.app.web.rest.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.channel.flow.ChannelExportService;
 import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.ChannelTable;
-import com.jitrace.app.channel.flow.ExportingChannels;
-import com.jitrace.app.consumer.scananalysis.Source;
-import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.scananalysis.SourceNetwork;
+import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.insight.monthly.MonthlyPdf;
 import com.jitrace.app.insight.monthly.MonthlyReport;
-import com.jitrace.app.insight.monthly.ReadingMonthlyReports;
+import com.jitrace.app.insight.monthly.MonthlyReportService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.key.DerivedKeys;
 import com.jitrace.app.organisation.key.Keyring;
@@ -100,7 +100,7 @@ class CityDiversionIT {
 
         MonthlyReport report = BRAND.organisation.as(
                 Role.BRAND_USER,
-                () -> APPLICATION.the(ReadingMonthlyReports.class).read("", CHINESE));
+                () -> APPLICATION.the(MonthlyReportService.class).read("", CHINESE));
         assertThat(report.channels().cities())
                 .anyMatch(line ->
                         line.name().equals("广东省深圳市") && line.now().equals(new MonthlyReport.PlaceScans(40, 40, 40)));
@@ -297,7 +297,7 @@ class CityDiversionIT {
                 .the(Databases.class)
                 .inTransaction(brand, () -> APPLICATION.the(Keyring.class).derived(brand));
         return Stream.generate(() -> "2001:db8:" + Integer.toHexString(0xd000 + NUMBERS.incrementAndGet()) + "::1")
-                .filter(address -> SOURCE_HASHES.add(Source.of(address).hash(keys)))
+                .filter(address -> SOURCE_HASHES.add(SourceNetwork.of(address).hash(keys)))
                 .findFirst()
                 .orElseThrow();
     }
@@ -309,10 +309,10 @@ class CityDiversionIT {
 
     /** As on the page: first without a place, then with it. */
     private static void check(Batch batch, int item, CheckLocation location, String address) {
-        Visit phone = new Visit(address, "Mozilla/5.0 (phone)", true);
+        PageVisit phone = new PageVisit(address, "Mozilla/5.0 (phone)", true);
         Stream.of(CheckLocation.NONE, location)
                 .forEach(place ->
-                        APPLICATION.the(Verifying.class).check(Optional.empty(), batch.code(item), place, phone));
+                        APPLICATION.the(VerdictService.class).check(Optional.empty(), batch.code(item), place, phone));
     }
 
     private List<JsonObject> alerts() {
@@ -335,7 +335,8 @@ class CityDiversionIT {
     private String csv(ChannelTable table) {
         ChannelFilter filter = new ChannelFilter(ChannelFilter.USUAL_DAYS, product, "", "");
         return BRAND.organisation.as(
-                Role.BRAND_USER, () -> APPLICATION.the(ExportingChannels.class).csv(table, filter, Language.CHINESE));
+                Role.BRAND_USER,
+                () -> APPLICATION.the(ChannelExportService.class).csv(table, filter, Language.CHINESE));
     }
 
     private static long divertedLots(int items) {

@@ -3,18 +3,18 @@ package com.jitrace.app.web.rest.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertRepository;
-import com.jitrace.app.channel.casework.WorkingOnCases;
-import com.jitrace.app.consumer.report.Answered;
+import com.jitrace.app.channel.casework.CaseworkService;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
-import com.jitrace.app.consumer.report.Reporting;
-import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.report.ReportedVerdict;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.verification.VerdictService;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.session.Caller;
+import com.jitrace.app.organisation.session.RequestOrigin;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.Projector;
@@ -121,7 +121,7 @@ class OneSourceIT {
             nextDay();
         }
 
-        Wording page = Shoppers.read(tins, 0, "DE-HH");
+        VerdictWording page = Shoppers.read(tins, 0, "DE-HH");
         assertThat(page.colour() + " " + page.label()).isEqualTo("blue Checked often");
         assertThat(only().getString("strength") + only().getString("partner")).isEqualTo("WEAK");
     }
@@ -199,12 +199,12 @@ class OneSourceIT {
 
     @Test
     void oneNetworkDoesNotFillTheInbox() {
-        List<Reporting.Outcome> outcomes = IntStream.range(0, 30)
+        List<ProblemReportService.Outcome> outcomes = IntStream.range(0, 30)
                 .mapToObj(item -> report(item, home + item + ":0:0:0:1"))
                 .toList();
 
-        assertThat(outcomes.getLast()).isEqualTo(new Reporting.NotReported(List.of("report.network-full")));
-        assertThat(report(0, network() + "0:0:0:0:1")).isInstanceOf(Reporting.Reported.class);
+        assertThat(outcomes.getLast()).isEqualTo(new ProblemReportService.NotReported(List.of("report.network-full")));
+        assertThat(report(0, network() + "0:0:0:0:1")).isInstanceOf(ProblemReportService.Reported.class);
     }
 
     /** The beginning of the addresses of a new /48. */
@@ -214,27 +214,27 @@ class OneSourceIT {
 
     private void check(int item, String region, String address) {
         APPLICATION
-                .the(Verifying.class)
+                .the(VerdictService.class)
                 .check(
                         Optional.empty(),
                         tins.code(item),
                         CheckLocation.named(region),
-                        new Visit(address, "Mozilla/5.0 (" + address + ")", true));
+                        new PageVisit(address, "Mozilla/5.0 (" + address + ")", true));
     }
 
-    private Reporting.Outcome report(int item, String address) {
+    private ProblemReportService.Outcome report(int item, String address) {
         return report(item, address, ReportKind.COPIED);
     }
 
-    private Reporting.Outcome report(int item, String address, ReportKind kind) {
-        try (Caller.Visit visit = new Caller(address).enter()) {
+    private ProblemReportService.Outcome report(int item, String address, ReportKind kind) {
+        try (RequestOrigin.Visit visit = new RequestOrigin(address).enter()) {
             return APPLICATION
-                    .the(Reporting.class)
+                    .the(ProblemReportService.class)
                     .report(
                             new ProblemReport.Subject("", tins.code(item), "MATCH"),
                             new ReportWords(kind, "Seen twice", "", "", ""),
                             List.of(),
-                            new Answered("en", "{}", new byte[0]));
+                            new ReportedVerdict("en", "{}", new byte[0]));
         }
     }
 
@@ -246,7 +246,7 @@ class OneSourceIT {
     private static void take(JsonObject alert) {
         String user = BRAND.organisation.person(Role.BRAND_USER).accountId();
         BRAND.organisation.as(
-                Role.BRAND_USER, () -> APPLICATION.the(WorkingOnCases.class).assign(alert.getInt("id"), user));
+                Role.BRAND_USER, () -> APPLICATION.the(CaseworkService.class).assign(alert.getInt("id"), user));
     }
 
     private static void nextDay() {

@@ -1,8 +1,8 @@
 package com.jitrace.app.web.rest.alert;
 
-import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.verification.VerdictService;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
@@ -21,22 +21,22 @@ final class Shoppers {
     /** Scans items first…last without typing a place. */
     static void scan(Batch batch, int first, int last, String guessed) {
         for (int index = first; index <= last; index++) {
-            Visit phone = new Visit(
+            PageVisit phone = new PageVisit(
                     "2001:db8:" + Integer.toHexString(0xf000 + SUBNETS.incrementAndGet()) + "::1",
                     "Mozilla/5.0 (phone)",
                     true);
             APPLICATION
-                    .the(Verifying.class)
+                    .the(VerdictService.class)
                     .check(Optional.empty(), batch.code(index), CheckLocation.NONE, phone.withGuess(guessed));
         }
     }
 
     /** What the next consumer would read, who types this place or "". */
-    static Wording read(Batch batch, int index, String place) {
+    static VerdictWording read(Batch batch, int index, String place) {
         APPLICATION.deliverEvents();
-        return new Wording(
+        return new VerdictWording(
                 APPLICATION
-                        .the(Verifying.class)
+                        .the(VerdictService.class)
                         .verifyToProve(Optional.empty(), batch.code(index), CheckLocation.named(place))
                         .verdict(),
                 Texts.in(Language.ENGLISH));

@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertFilter;
 import com.jitrace.app.channel.casework.CaseDecision;
-import com.jitrace.app.channel.casework.CaseOutcome;
-import com.jitrace.app.channel.casework.DecidingCases;
-import com.jitrace.app.channel.detection.WatchingShipments;
-import com.jitrace.app.consumer.report.Answered;
+import com.jitrace.app.channel.casework.CaseDecisionService;
+import com.jitrace.app.channel.casework.CaseStepResult;
+import com.jitrace.app.channel.detection.ShipmentAlertListener;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
-import com.jitrace.app.consumer.report.Reporting;
-import com.jitrace.app.consumer.verification.FindingShops;
-import com.jitrace.app.consumer.verification.Wording;
-import com.jitrace.app.insight.numbers.Figures;
+import com.jitrace.app.consumer.report.ReportedVerdict;
+import com.jitrace.app.consumer.verification.ShopQueries;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.insight.numbers.OverviewQueries;
+import com.jitrace.app.insight.numbers.StockFigures;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.testing.TestApplication;
@@ -55,12 +55,12 @@ class SilentPartnersIT {
         shipped(shop.party, 6);
         APPLICATION.clock().move(Duration.ofDays(3));
         APPLICATION.settleAndPublish();
-        APPLICATION.the(WatchingShipments.class).review(BRAND.organisation.id());
+        APPLICATION.the(ShipmentAlertListener.class).review(BRAND.organisation.id());
 
         assertThat(only("LATE_SHIPMENT").getInt("items")).isEqualTo(10);
         assertThat(numbers())
-                .containsEntry("ES", new Figures(30, 0, 0, 0, 0))
-                .containsEntry("FR-CVL", new Figures(0, 10, 10, 0, 0));
+                .containsEntry("ES", new StockFigures(30, 0, 0, 0, 0))
+                .containsEntry("FR-CVL", new StockFigures(0, 10, 10, 0, 0));
 
         TestBrand.shared()
                 .admin
@@ -71,7 +71,7 @@ class SilentPartnersIT {
                 .expect(200);
         assertThat(only("LATE_SHIPMENT").getInt("items")).isEqualTo(6);
         assertThat(items(only("LATE_SHIPMENT"))).hasSize(1);
-        assertThat(numbers()).containsEntry("DE", new Figures(4, 0, 0, 0, 0));
+        assertThat(numbers()).containsEntry("DE", new StockFigures(4, 0, 0, 0, 0));
 
         Body silent = Body.of("partner", shop.party).and("silent", true);
         TestBrand.shared().admin.post("arrivals/silent-partners", silent).expect(404);
@@ -142,7 +142,7 @@ class SilentPartnersIT {
                 .forEach(i -> Shoppers.scan(
                         jars, 0, 0, List.of("ES", "DE", "PL", "CN", "US").get(i % 5)));
 
-        Wording page = Shoppers.read(jars, 0, "ES-MD");
+        VerdictWording page = Shoppers.read(jars, 0, "ES-MD");
         assertThat(page.colour() + " " + page.isReassuring() + " " + page.label())
                 .isEqualTo("blue false Checked often");
         assertThat(page.earlierChecks().orElseThrow()).startsWith("Checked 60 times, first on ");
@@ -151,13 +151,13 @@ class SilentPartnersIT {
 
         AlertFilter filter = new AlertFilter(
                 true, Optional.empty(), "", AlertFilter.Assignee.ANYONE, number, AlertFilter.Order.STRONGEST);
-        LongFunction<Map<CaseOutcome, Long>> close = shownAt -> BRAND.organisation.as(
+        LongFunction<Map<CaseStepResult, Long>> close = shownAt -> BRAND.organisation.as(
                 Role.BRAND_USER,
                 () -> APPLICATION
-                        .the(DecidingCases.class)
+                        .the(CaseDecisionService.class)
                         .decideAll(filter, shownAt, CaseDecision.EXPLAINED, "A fair"));
         assertThat(close.apply(0)).as("opened after the list was shown").isEmpty();
-        assertThat(close.apply(APPLICATION.clock().millis())).isEqualTo(Map.of(CaseOutcome.DONE, 1L));
+        assertThat(close.apply(APPLICATION.clock().millis())).isEqualTo(Map.of(CaseStepResult.DONE, 1L));
         assertThat(Shoppers.read(jars, 0, "ES-MD").colour()).isEqualTo("green");
     }
 
@@ -205,7 +205,7 @@ class SilentPartnersIT {
 
         APPLICATION.settleAndPublish();
         BRAND.admin.record("sales", jars.items(1, 1).in("FR-IDF"));
-        APPLICATION.the(WatchingShipments.class).review(BRAND.organisation.id());
+        APPLICATION.the(ShipmentAlertListener.class).review(BRAND.organisation.id());
 
         assertThat(items(only("LOST_GOODS_RECORDED")))
                 .extracting(line -> line.getInt("first"))
@@ -222,7 +222,7 @@ class SilentPartnersIT {
                 .expect(200);
         IntStream.range(0, 13).forEach(i -> Shoppers.scan(testers, 0, 1, "ES"));
 
-        Wording page = Shoppers.read(testers, 1, "US-NY");
+        VerdictWording page = Shoppers.read(testers, 1, "US-NY");
         assertThat(page.colour() + " " + page.label()).isEqualTo("blue Tester");
         assertThat(alerts()).isEmpty();
     }
@@ -251,17 +251,17 @@ class SilentPartnersIT {
     @Test
     void aReportWithOnlyAGtinReachesTheBrandAndAForeignLinkDoesOnce() {
         Batch jars = shipped(IBERIA, 1);
-        Reporting reporting = APPLICATION.the(Reporting.class);
-        Answered answered = new Answered("en", "{}", new byte[0]);
+        ProblemReportService problemReportService = APPLICATION.the(ProblemReportService.class);
+        ReportedVerdict answered = new ReportedVerdict("en", "{}", new byte[0]);
         for (ProblemReport.Subject subject : List.of(
                 new ProblemReport.Subject(jars.gtin(), "-", ""),
                 new ProblemReport.Subject("", jars.gtin().substring(1), ""))) {
-            Reporting.Outcome outcome = reporting.report(
+            ProblemReportService.Outcome outcome = problemReportService.report(
                     subject,
                     new ReportWords(ReportKind.CODE_MISSING, "Scratched off", "", "PL", ""),
                     List.of(),
                     answered);
-            assertThat(reporting.find(subject, ((Reporting.Reported) outcome).token()))
+            assertThat(problemReportService.find(subject, ((ProblemReportService.Reported) outcome).token()))
                     .map(ProblemReport::productId)
                     .contains(product);
         }
@@ -270,7 +270,7 @@ class SilentPartnersIT {
         assertThat(items(only("CONSUMER_REPORT"))).isEmpty();
 
         IntStream.range(0, 2)
-                .forEach(i -> assertThat(reporting.reportLink(
+                .forEach(i -> assertThat(problemReportService.reportLink(
                                 new ProblemReport.Subject("", jars.code(0), "OPEN"), "look-alike.example", answered))
                         .isTrue());
         assertThat(alerts()).extracting(alert -> alert.getInt("times")).containsExactly(2, 1);
@@ -301,12 +301,12 @@ class SilentPartnersIT {
         Shoppers.scan(jars, 0, 0, "FR");
 
         assertThat(APPLICATION
-                        .the(FindingShops.class)
+                        .the(ShopQueries.class)
                         .near(Shoppers.read(jars, 1, "FR-IDF").verdict())
                         .first())
                 .extracting(Site::name)
                 .containsExactly("Marais", "Web");
-        assertThat(numbers()).isEqualTo(Map.of("FR", new Figures(2, 0, 0, 0, 1)));
+        assertThat(numbers()).isEqualTo(Map.of("FR", new StockFigures(2, 0, 0, 0, 1)));
     }
 
     private static String admit(Body names, String place) {
@@ -334,7 +334,7 @@ class SilentPartnersIT {
         return Body.of("mark", mark).and("by", by).and("goods", List.of(goods));
     }
 
-    private Map<String, Figures> numbers() {
+    private Map<String, StockFigures> numbers() {
         return BRAND.organisation.as(
                 Role.BRAND_USER,
                 () -> APPLICATION.the(OverviewQueries.class).byRegion(new OverviewQueries.Cut(30, product, "")));

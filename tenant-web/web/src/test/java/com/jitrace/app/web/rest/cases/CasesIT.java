@@ -2,9 +2,9 @@ package com.jitrace.app.web.rest.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.channel.detection.WatchingShipments;
-import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.channel.detection.ShipmentAlertListener;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
@@ -139,7 +139,7 @@ class CasesIT {
         SOUTH.expects(bottles.all());
         APPLICATION.clock().move(Duration.ofDays(3));
         APPLICATION.settleAndPublish();
-        APPLICATION.the(WatchingShipments.class).review(BRAND.organisation.id());
+        APPLICATION.the(ShipmentAlertListener.class).review(BRAND.organisation.id());
         assertThat(ranges("LATE_SHIPMENT")).containsExactly("0-5");
 
         SOUTH.distributor
@@ -240,9 +240,11 @@ class CasesIT {
     }
 
     private static void check(Batch batch, int index, String region) {
-        Visit phone = new Visit(
+        PageVisit phone = new PageVisit(
                 "2001:db9:" + Integer.toHexString(NUMBERS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
-        APPLICATION.the(Verifying.class).check(Optional.empty(), batch.code(index), CheckLocation.named(region), phone);
+        APPLICATION
+                .the(VerdictService.class)
+                .check(Optional.empty(), batch.code(index), CheckLocation.named(region), phone);
     }
 
     /** The path of the open alert of this kind about the test's product. */

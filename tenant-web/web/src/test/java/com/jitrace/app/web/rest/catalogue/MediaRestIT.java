@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.catalogue;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.media.TakingFiles;
+import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -123,12 +123,12 @@ class MediaRestIT {
 
     @Test
     void aFullSpaceTakesNoMore() {
-        change(Sql.of("UPDATE media_space SET bytes = bytes + ?", TakingFiles.SPACE_BYTES_MAX));
+        change(Sql.of("UPDATE media_space SET bytes = bytes + ?", MediaUploadService.SPACE_BYTES_MAX));
         try {
             assertThat(upload(SampleFiles.document("One too many")).expect(422).text())
                     .contains("FILE_NO_SPACE", "take 2,048 MB together: there is no more room");
         } finally {
-            change(Sql.of("UPDATE media_space SET bytes = bytes - ?", TakingFiles.SPACE_BYTES_MAX));
+            change(Sql.of("UPDATE media_space SET bytes = bytes - ?", MediaUploadService.SPACE_BYTES_MAX));
         }
     }
 

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.goods.media.Pictures;
+import com.jitrace.app.goods.media.PictureService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestReceiver;
 import com.jitrace.app.web.testing.Reply;
@@ -92,7 +92,7 @@ class ShopCatalogueIT {
         return product.getString("sku") + " "
                 + product.getJsonArray("pictures").getValuesAs(JsonString::getString).stream()
                         .map(hash -> TestApplication.running()
-                                .the(Pictures.class)
+                                .the(PictureService.class)
                                 .find(BRAND.organisation.id(), hash)
                                 .orElseThrow()
                                 .width())

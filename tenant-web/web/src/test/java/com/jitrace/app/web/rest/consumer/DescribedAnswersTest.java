@@ -10,26 +10,26 @@ import com.jitrace.app.consumer.scananalysis.ItemWay;
 import com.jitrace.app.consumer.verification.ItemLabel;
 import com.jitrace.app.consumer.verification.PackReasons;
 import com.jitrace.app.consumer.verification.PlaceComparison;
-import com.jitrace.app.consumer.verification.Samples;
-import com.jitrace.app.consumer.verification.State;
+import com.jitrace.app.consumer.verification.SampleVerdicts;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictJson;
+import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.extension.OwnRules;
 import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.catalogue.Gtin;
-import com.jitrace.app.goods.catalogue.Media;
 import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.catalogue.ProductMediaLink;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotDays;
 import com.jitrace.app.goods.lot.MaterialUnit;
-import com.jitrace.app.goods.media.kind.Kind;
+import com.jitrace.app.goods.media.kind.MediaKind;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.ShownPart;
 import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.text.BilingualText;
 import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Translated;
 import com.jitrace.spi.Finding;
 import com.jitrace.spi.packfile.FileKind;
 import com.jitrace.spi.packfile.LocalizedText;
@@ -55,10 +55,12 @@ class DescribedAnswersTest {
 
     @Test
     void theVerdictIsDescribed() {
-        AnswerDescription description = new AnswerDescription(VerdictAnswer.class);
+        AnswerDescription description = new AnswerDescription(VerdictResponse.class);
         description.check(VerdictJson.of(withEverything(), Optional.empty(), Language.ENGLISH));
-        Samples.Subject nothing = new Samples.Subject("", "", Optional.empty(), Optional.empty(), List.of());
-        description.check(VerdictJson.of(Samples.of(State.UNKNOWN, nothing, NOW), Optional.empty(), Language.ENGLISH));
+        SampleVerdicts.Subject nothing =
+                new SampleVerdicts.Subject("", "", Optional.empty(), Optional.empty(), List.of());
+        description.check(VerdictJson.of(
+                SampleVerdicts.of(VerdictState.UNKNOWN, nothing, NOW), Optional.empty(), Language.ENGLISH));
         // a proof needs a chain, which OwnersRestIT has; AdoptedSerialsIT has serials, PartnerStepsIT steps for dealers
         assertThat(description.neverSeen())
                 .containsExactlyInAnyOrder(
@@ -77,7 +79,7 @@ class DescribedAnswersTest {
                         ITEM.brand(), ITEM.ref(), ITEM.index(), ITEM.productId(), "", "sold", 1, ItemWay.UNKNOWN),
                 "chain",
                 "party");
-        AnswerDescription description = new AnswerDescription(OwnableItemAnswer.class)
+        AnswerDescription description = new AnswerDescription(OwnableItemResponse.class)
                 .check(OwnableItemJson.withCode(item, Language.ENGLISH, true, false))
                 .check(OwnableItemJson.ofCertificate(item, Language.ENGLISH, true));
         assertThat(description.neverSeen()).isSubsetOf("OwnableItemAnswer.notes[]");
@@ -92,7 +94,7 @@ class DescribedAnswersTest {
                 List.of("A red seam"),
                 List.of(),
                 List.of(),
-                List.of(new Media(SHA256, "application/pdf", 9, "Manual", "en")),
+                List.of(new ProductMediaLink(SHA256, "application/pdf", 9, "Manual", "en")),
                 Map.of());
         ShownPart part = new ShownPart(
                 "Buckle",
@@ -105,7 +107,7 @@ class DescribedAnswersTest {
                 true);
         Optional<LocalDate> day = Optional.of(LocalDate.EPOCH);
         return new Verdict(
-                State.RECALLED,
+                VerdictState.RECALLED,
                 ITEM.code().value(),
                 Optional.of(ITEM),
                 "Works",
@@ -128,7 +130,10 @@ class DescribedAnswersTest {
                 new PackReasons(
                         List.of(),
                         List.of(new PackFinding(
-                                "food", Finding.Severity.WARN, "food.warm", new Translated("Kept too warm.", "温度过高。"))),
+                                "food",
+                                Finding.Severity.WARN,
+                                "food.warm",
+                                new BilingualText("Kept too warm.", "温度过高。"))),
                         List.of(picture())));
     }
 
@@ -144,7 +149,7 @@ class DescribedAnswersTest {
         OwnRules rules = new OwnRules(
                 1, 1, PackFile.EMPTY.withFiles(List.of(new FileKind("picture", LocalizedText.of("Tin"), false))));
         String hash = "a".repeat(64);
-        PageFact.File file = new PageFact.File(Kind.JPEG, 9_000, "/media/7F3KQ/12/" + hash + ".jpg", true);
+        PageFact.File file = new PageFact.File(MediaKind.JPEG, 9_000, "/media/7F3KQ/12/" + hash + ".jpg", true);
         return new PageFact(
                 rules,
                 rules.pack().facts().find("file.picture").orElseThrow(),

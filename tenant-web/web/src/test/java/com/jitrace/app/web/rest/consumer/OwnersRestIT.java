@@ -36,7 +36,7 @@ class OwnersRestIT {
         JsonObject verdict = PHONE.post(path(0, "checks"), Body.of("city", "Kassel"))
                 .expect(200)
                 .object();
-        new AnswerDescription(VerdictAnswer.class).check(verdict).check(BAGS.verdict(0));
+        new AnswerDescription(VerdictResponse.class).check(verdict).check(BAGS.verdict(0));
         assertThat(verdict).containsKey("proof");
         assertThat(PHONE.post(path(0, "checks"), Body.EMPTY).problem(400)).isEqualTo("FIELD_MISSING");
         assertThat(PHONE.get("items/123/" + BAGS.code(0)).problem(400)).isEqualTo("GTIN");
@@ -119,7 +119,7 @@ class OwnersRestIT {
                 .object();
         APPLICATION.settle();
         JsonObject view = PHONE.read(path(1, "owner"));
-        new AnswerDescription(OwnableItemAnswer.class).check(view).check(checked);
+        new AnswerDescription(OwnableItemResponse.class).check(view).check(checked);
         assertThat(view.getInt("sequence")).isEqualTo(flagged.getInt("sequence"));
         assertThat(view.getJsonObject("owner").getBoolean("stolen")).isTrue();
     }

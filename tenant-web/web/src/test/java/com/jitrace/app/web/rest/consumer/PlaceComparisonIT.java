@@ -3,12 +3,12 @@ package com.jitrace.app.web.rest.consumer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.page.ReadingBrandContent;
-import com.jitrace.app.consumer.verification.Proving;
-import com.jitrace.app.consumer.verification.Verifying;
-import com.jitrace.app.consumer.verification.Wording;
+import com.jitrace.app.consumer.page.BrandContentReader;
+import com.jitrace.app.consumer.verification.VerdictProofBuilder;
+import com.jitrace.app.consumer.verification.VerdictService;
+import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.goods.catalogue.PresentingBrand;
+import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.transport.EndedTransportQueries.LastPosition;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
@@ -58,10 +58,10 @@ class PlaceComparisonIT {
         return "items/" + bottles.gtin() + "/" + bottles.code(0);
     }
 
-    private static Wording wording(Batch bottles, CheckLocation location, Language language) {
-        return new Wording(
+    private static VerdictWording wording(Batch bottles, CheckLocation location, Language language) {
+        return new VerdictWording(
                 APPLICATION
-                        .the(Verifying.class)
+                        .the(VerdictService.class)
                         .verifyToProve(Optional.empty(), bottles.code(0), location)
                         .verdict(),
                 Texts.in(language));
@@ -89,14 +89,14 @@ class PlaceComparisonIT {
     @Test
     void theSentencesNameCitiesAndTheDistanceAndNeverWarn() {
         Batch bottles = shipped();
-        Wording shenzhen = wording(bottles, CheckLocation.located(List.of("CN-4403")), Language.ENGLISH);
+        VerdictWording shenzhen = wording(bottles, CheckLocation.located(List.of("CN-4403")), Language.ENGLISH);
         assertThat(shenzhen.places().ofItem())
                 .containsExactly("Last recorded in Luzhou, Sichuan, China.", "Shipped to a dealer for Shantou.");
         assertThat(shenzhen.places().ofConsumer())
                 .isEqualTo("You seem to be in Shenzhen, Guangdong, China, about 290 km from Shantou.");
         assertThat(shenzhen.colour()).isEqualTo("blue");
 
-        Wording chaozhou = wording(bottles, CheckLocation.located(List.of("CN-4451")), Language.CHINESE);
+        VerdictWording chaozhou = wording(bottles, CheckLocation.located(List.of("CN-4451")), Language.CHINESE);
         assertThat(chaozhou.isReassuring()).isTrue();
         assertThat(chaozhou.places().remark()).contains("这里紧邻它的销售地区，属于常见情况。");
     }
@@ -142,8 +142,9 @@ class PlaceComparisonIT {
                 .extracting(one -> one.getString("id"))
                 .contains("place.sold-elsewhere");
 
-        Proving proving = APPLICATION.the(Proving.class);
-        Signers signers = new Signers(Genesis.parse(proving.genesis()), Succession.parse(proving.succession()));
+        VerdictProofBuilder verdictProofBuilder = APPLICATION.the(VerdictProofBuilder.class);
+        Signers signers = new Signers(
+                Genesis.parse(verdictProofBuilder.genesis()), Succession.parse(verdictProofBuilder.succession()));
         assertThat(AnswerCheck.check(
                                 signers,
                                 LooseJsonReader.read(reply.text().getBytes(UTF_8)),
@@ -196,7 +197,7 @@ class PlaceComparisonIT {
                             .text())
                     .contains("place.other-region")
                     .doesNotContain("CN-4405");
-            Wording shenzhen = wording(bottles, CheckLocation.located(List.of("CN-4403")), Language.CHINESE);
+            VerdictWording shenzhen = wording(bottles, CheckLocation.located(List.of("CN-4403")), Language.CHINESE);
             assertThat(shenzhen.places().ofItem()).containsExactly("最近一次记录在四川省泸州市。", "已发往经销商。");
             assertThat(shenzhen.places().ofConsumer()).startsWith("您似乎在广东省深圳市，距泸州市约");
         } finally {
@@ -206,15 +207,15 @@ class PlaceComparisonIT {
 
     private static void hideTerritories(boolean hidden) {
         BRAND.organisation.as(Role.BRAND_ADMIN, () -> {
-            APPLICATION.the(PresentingBrand.class).hideTerritories(hidden);
+            APPLICATION.the(BrandPresentationService.class).hideTerritories(hidden);
             return true;
         });
     }
 
     private static Optional<String> lastPosition(Batch bottles) {
         return APPLICATION
-                .the(ReadingBrandContent.class)
-                .lastPosition(APPLICATION.the(Verifying.class).verify(bottles.code(0)))
+                .the(BrandContentReader.class)
+                .lastPosition(APPLICATION.the(VerdictService.class).verify(bottles.code(0)))
                 .map(LastPosition::city);
     }
 }

@@ -3,9 +3,9 @@ package com.jitrace.app.web.rest.customer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.catalogue.BrandLook;
-import com.jitrace.app.goods.catalogue.PresentingBrand;
+import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.code.Code;
-import com.jitrace.app.governance.branddomain.ServedDomains;
+import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.ControlSnapshot;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -85,7 +85,7 @@ class BrandDomainsIT {
         ApiClient.VISITOR.get("served-domains?domain=" + NAME).expect(200);
         assertThat(BRAND.admin.post("domains/choice", Body.of("name", NAME)).faults())
                 .containsExactly("domain.not-reached");
-        assertThat(HostReply.get(NAME, ServedDomains.TEST_PATH).status()).isEqualTo(302);
+        assertThat(HostReply.get(NAME, ServedDomainCache.TEST_PATH).status()).isEqualTo(302);
         BRAND.admin.post("domains/choice", Body.of("name", NAME)).expect(200);
 
         assertThat(exportedCodes()).contains("https://" + NAME + path(OWN));
@@ -207,7 +207,7 @@ class BrandDomainsIT {
                 .getString("picture");
         BRAND.admin.post("logo", Body.of("picture", picture)).expect(200);
         BRAND.organisation.as(Role.BRAND_ADMIN, () -> {
-            APPLICATION.the(PresentingBrand.class).keep(BrandLook.PLAIN.with("#112233", "", ""));
+            APPLICATION.the(BrandPresentationService.class).keep(BrandLook.PLAIN.with("#112233", "", ""));
             return true;
         });
 

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.customer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.governance.legal.PublishingLegalPages;
+import com.jitrace.app.governance.legal.LegalPageService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -58,7 +58,7 @@ class LegalPagesIT {
         assertThat(ApiClient.VISITOR.get("/legal/terms").expect(302).header("Location"))
                 .isEqualTo("https://operator.example/terms");
         publish("cookies", "en", "x").expect(400);
-        assertThat(publish("terms", "en", "x".repeat(PublishingLegalPages.CONTENT_CHARACTERS_MAX + 1))
+        assertThat(publish("terms", "en", "x".repeat(LegalPageService.CONTENT_CHARACTERS_MAX + 1))
                         .faults())
                 .containsExactly("legal.too-long");
     }

@@ -2,12 +2,12 @@ package com.jitrace.app.web.rest.customer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.scananalysis.Visit;
-import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.governance.customer.EndingLicences;
+import com.jitrace.app.governance.customer.CustomerAccountService;
+import com.jitrace.app.governance.customer.ExpiringLicenceFinder;
 import com.jitrace.app.governance.customer.OpenLicenceRequest;
-import com.jitrace.app.governance.customer.ReadingCustomers;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.suspension.Suspension;
 import com.jitrace.app.organisation.tenancy.OrganisationActivity;
@@ -43,9 +43,9 @@ class LicencesIT {
     }
 
     private static List<Boolean> endsInThePast(TestBrand brand) {
-        return APPLICATION.the(EndingLicences.class).all().stream()
+        return APPLICATION.the(ExpiringLicenceFinder.class).all().stream()
                 .filter(end -> end.brandName().equals(brand.organisation.name()))
-                .map(EndingLicences.LicenceEnd::past)
+                .map(ExpiringLicenceFinder.LicenceEnd::past)
                 .toList();
     }
 
@@ -68,7 +68,7 @@ class LicencesIT {
                 .containsExactly("licence.asked-already");
         assertThat(Messages.notifications(OPERATOR, "licence."))
                 .containsExactly("licence.requested " + brand.organisation.name());
-        assertThat(OPERATORS.as(Role.OPERATOR, APPLICATION.the(ReadingCustomers.class)::requests))
+        assertThat(OPERATORS.as(Role.OPERATOR, APPLICATION.the(CustomerAccountService.class)::requests))
                 .map(OpenLicenceRequest::brandName)
                 .contains(brand.organisation.name());
 
@@ -133,12 +133,12 @@ class LicencesIT {
         Batch batch = brand.released(brand.product("Bottle"), 30);
         brand.admin.record("sales", batch.items(0, 4).in("FR-GES"));
         APPLICATION
-                .the(Verifying.class)
+                .the(VerdictService.class)
                 .check(
                         Optional.empty(),
                         batch.code(9),
                         CheckLocation.NONE,
-                        new Visit("127.0.0.1", "Mozilla/5.0", true));
+                        new PageVisit("127.0.0.1", "Mozilla/5.0", true));
         APPLICATION.deliverEvents();
         YearMonth month = YearMonth.now(APPLICATION.clock());
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.lot.LotImporter;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.FileImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
-import com.jitrace.app.organisation.importing.ImportOutcome;
-import com.jitrace.app.organisation.importing.ImportingFiles;
+import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.table.ColumnChoices;
-import com.jitrace.app.table.Corrections;
+import com.jitrace.app.table.ImportCorrections;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.rest.TestFoundry;
 import com.jitrace.app.web.testing.ApiClient;
@@ -229,20 +229,21 @@ class FileValuesIT {
 
     @Test
     void aPersonsChoiceHoldsForTheNextFileButHidesNoVoidedRow() {
-        ImportingFiles files = APPLICATION.the(ImportingFiles.class);
+        FileImportService fileImportService = APPLICATION.the(FileImportService.class);
         String header = "gtin,Partie,Status\n" + gtin;
         String first = upload(header + ",P1,held");
         asAdmin(() -> {
-            files.correct(first, file -> new Corrections(new ColumnChoices(Map.of("lot", 1), Set.of(2)), List.of()));
-            return files.commit(first, ImportOptions.NONE, 9);
+            fileImportService.correct(
+                    first, file -> new ImportCorrections(new ColumnChoices(Map.of("lot", 1), Set.of(2)), List.of()));
+            return fileImportService.commit(first, ImportOptions.NONE, 9);
         });
 
         String second = upload(header + ",P2,held");
         String voided = upload(header + ",P3,void");
-        assertThat(asAdmin(() -> files.commit(second, ImportOptions.NONE, 9)))
-                .isInstanceOf(ImportOutcome.Receipt.class);
-        assertThat(asAdmin(() -> files.commit(voided, ImportOptions.NONE, 9)))
-                .isInstanceOf(ImportOutcome.Refused.class);
+        assertThat(asAdmin(() -> fileImportService.commit(second, ImportOptions.NONE, 9)))
+                .isInstanceOf(ImportResult.Receipt.class);
+        assertThat(asAdmin(() -> fileImportService.commit(voided, ImportOptions.NONE, 9)))
+                .isInstanceOf(ImportResult.Refused.class);
         assertThat(ADMIN.csv("lots/imports", header + ",P4,held").faults()).containsExactly("table.column-unclear");
         assertThat(ADMIN.list("lots?q=" + gtin))
                 .map(lot -> lot.getString("lot"))
@@ -251,7 +252,7 @@ class FileValuesIT {
 
     private static String upload(String lots) {
         return asAdmin(() -> APPLICATION
-                .the(ImportingFiles.class)
+                .the(FileImportService.class)
                 .upload(LotImporter.KIND, lots.getBytes(StandardCharsets.UTF_8), ImportOptions.NONE));
     }
 

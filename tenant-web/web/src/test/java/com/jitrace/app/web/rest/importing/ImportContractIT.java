@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.FileCheck;
 import com.jitrace.app.organisation.importing.Importer;
-import com.jitrace.app.organisation.importing.ImportingAtOnce;
 import com.jitrace.app.organisation.importing.RowChange;
 import com.jitrace.app.organisation.importing.RowChange.RowEffect;
 import com.jitrace.app.table.FileField;
-import com.jitrace.app.table.ListOutcome;
 import com.jitrace.app.table.NamedChoices;
 import com.jitrace.app.table.RowMark;
+import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.table.SheetFormat;
 import com.jitrace.app.table.ValueKind;
 import com.jitrace.app.testing.TestApplication;
@@ -209,13 +209,13 @@ class ImportContractIT {
             }
             sample.list().ifPresent(list -> {
                 assertThat(asSender(() -> APPLICATION
-                                        .the(ImportingAtOnce.class)
+                                        .the(DirectImportService.class)
                                         .take(
                                                 request(NamedChoices.NONE),
                                                 TestSheets.written(SheetFormat.CSV, sample.rows()),
                                                 2))
                                 .outcome())
-                        .isInstanceOf(ListOutcome.Stored.class);
+                        .isInstanceOf(SaveResult.Stored.class);
                 APPLICATION.settleAndPublish();
                 Language.CONSOLE.forEach(language -> Stream.of(SheetFormat.values())
                         .forEach(format -> {
@@ -267,12 +267,12 @@ class ImportContractIT {
 
         private FileCheck check(byte[] file, NamedChoices choices) {
             return asSender(() -> APPLICATION
-                    .the(ImportingAtOnce.class)
+                    .the(DirectImportService.class)
                     .dryRun(request(choices), file, new FileCheck.Window(0, 100)));
         }
 
-        private ImportingAtOnce.FileRequest request(NamedChoices choices) {
-            return new ImportingAtOnce.FileRequest(importer.kind(), sample.options(), choices);
+        private DirectImportService.FileRequest request(NamedChoices choices) {
+            return new DirectImportService.FileRequest(importer.kind(), sample.options(), choices);
         }
 
         private <T> T asSender(Supplier<T> work) {

@@ -3,8 +3,8 @@ package com.jitrace.app.web.rest.industry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.extension.PackRunner;
-import com.jitrace.app.goods.context.ProductLabels;
-import com.jitrace.app.insight.industry.ReviewingSteps;
+import com.jitrace.app.goods.context.ProductLabelTextReader;
+import com.jitrace.app.insight.industry.StepReviewTask;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -67,7 +67,7 @@ class PackRulesIT {
     }
 
     private List<String> findings() {
-        APPLICATION.the(ReviewingSteps.class).run(BRAND.organisation.id());
+        APPLICATION.the(StepReviewTask.class).run(BRAND.organisation.id());
         return ADMIN.list("packs/findings").stream()
                 .filter(row -> row.getString("goods").startsWith(bikes.ref()))
                 .map(row -> row.getJsonObject("finding").getString("code") + " " + row.getInt("items"))
@@ -290,7 +290,7 @@ class PackRulesIT {
 
     @Test
     void labelsGetThePacksLines() {
-        assertThat(APPLICATION.the(ProductLabels.class).printedLines(BRAND.organisation.id(), bikes.gtin()))
+        assertThat(APPLICATION.the(ProductLabelTextReader.class).printedLines(BRAND.organisation.id(), bikes.gtin()))
                 .contains(List.of("Ride <safely> & far"));
     }
 

@@ -2,12 +2,12 @@ package com.jitrace.app.web.rest.insight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.channel.flow.ChannelExportService;
 import com.jitrace.app.channel.flow.ChannelFilter;
 import com.jitrace.app.channel.flow.ChannelTable;
-import com.jitrace.app.channel.flow.ExportingChannels;
-import com.jitrace.app.consumer.scananalysis.Visit;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
 import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -74,7 +74,7 @@ class ChannelsIT {
         check(SPRING, 4, "", phone());
         check(SPRING, 9, GUANGDONG, phone());
         // the place that a consumer adds replaces the guess
-        Visit atHome = phone().withGuess(BEIJING);
+        PageVisit atHome = phone().withGuess(BEIJING);
         check(SPRING, 5, "", atHome);
         check(SPRING, 5, SICHUAN, atHome);
         APPLICATION.deliverEvents();
@@ -166,7 +166,7 @@ class ChannelsIT {
 
     @Test
     void aGuessNeverChangesAnAnswer() {
-        Visit notCounted = new Visit(NETWORK + ":1", "", false);
+        PageVisit notCounted = new PageVisit(NETWORK + ":1", "", false);
         Verdict guessed = check(SPRING, 3, "", notCounted.withGuess(GUANGDONG));
         Verdict neverChecked = check(SPRING, 6, "", notCounted);
         assertThat(guessed.state()).isEqualTo(neverChecked.state());
@@ -201,13 +201,14 @@ class ChannelsIT {
                                 .toList());
     }
 
-    private static Visit phone() {
-        return new Visit(NETWORK + Integer.toHexString(SUBNETS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
+    private static PageVisit phone() {
+        return new PageVisit(
+                NETWORK + Integer.toHexString(SUBNETS.incrementAndGet()) + "::1", "Mozilla/5.0 (phone)", true);
     }
 
-    private static Verdict check(Batch batch, int index, String region, Visit visit) {
+    private static Verdict check(Batch batch, int index, String region, PageVisit visit) {
         return APPLICATION
-                .the(Verifying.class)
+                .the(VerdictService.class)
                 .check(Optional.empty(), batch.code(index), CheckLocation.named(region), visit);
     }
 
@@ -229,7 +230,7 @@ class ChannelsIT {
         return BRAND.organisation
                 .as(
                         Role.BRAND_USER,
-                        () -> APPLICATION.the(ExportingChannels.class).csv(table, all, language))
+                        () -> APPLICATION.the(ChannelExportService.class).csv(table, all, language))
                 .lines()
                 .toList();
     }

@@ -2,11 +2,11 @@ package com.jitrace.app.web.rest.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.report.Answered;
 import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportService;
 import com.jitrace.app.consumer.report.ReportKind;
 import com.jitrace.app.consumer.report.ReportWords;
-import com.jitrace.app.consumer.report.Reporting;
+import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestTroubles;
 import com.jitrace.app.web.testing.ApiClient;
@@ -87,12 +87,12 @@ final class OwnedIds {
         take(Kind.IMPORT, "id", admin.csv("imports?act=sell", "code,region", batch.code(1) + ",DE-HH"));
         // not by REST, where all tests share the few free reports of one address
         APPLICATION
-                .the(Reporting.class)
+                .the(ProblemReportService.class)
                 .report(
                         new ProblemReport.Subject("", batch.code(1), "OPEN"),
                         new ReportWords(ReportKind.OTHER, name, name, "", ""),
                         List.of(),
-                        new Answered("en", "{}", new byte[0]));
+                        new ReportedVerdict("en", "{}", new byte[0]));
         takeFirst(Kind.REPORT, "reports");
     }
 

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.label;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
@@ -58,7 +58,7 @@ class LabelsBenchmarkIT {
         String job = brand.approve(asked.getString("approval"));
         Duration taken = Duration.ofNanos(System.nanoTime() - start);
         Path archive = brand.organisation
-                .as(Role.BRAND_ADMIN, () -> APPLICATION.the(Jobs.class).secret("labels.print", job))
+                .as(Role.BRAND_ADMIN, () -> APPLICATION.the(JobService.class).secret("labels.print", job))
                 .orElseThrow()
                 .file();
         System.out.printf(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.printing.PrintOrder;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.rest.AtOnce;
 import com.jitrace.app.web.testing.ApiClient;
@@ -148,7 +148,7 @@ class PrintOrdersIT {
                 .getString("id");
         BRAND.admin.send("POST", "exports/" + job + "/links").expect(404);
         Files.delete(BRAND.organisation
-                .as(Role.BRAND_ADMIN, () -> APPLICATION.the(Jobs.class).secret("labels.print", job))
+                .as(Role.BRAND_ADMIN, () -> APPLICATION.the(JobService.class).secret("labels.print", job))
                 .orElseThrow()
                 .file());
         assertThat(BRAND.user.get(order + "/archive").faults()).containsExactly("print.no-download");

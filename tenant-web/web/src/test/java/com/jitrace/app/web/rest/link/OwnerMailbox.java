@@ -1,7 +1,7 @@
 package com.jitrace.app.web.rest.link;
 
 import com.jitrace.app.organisation.background.WorkKind;
-import com.jitrace.app.organisation.mail.SendingMail;
+import com.jitrace.app.organisation.mail.MailWorker;
 import com.jitrace.app.organisation.mail.SmtpServer;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
@@ -39,7 +39,7 @@ record OwnerMailbox(String address) {
         while (APPLICATION.takeTurn(WorkKind.OWNER_MESSAGES)) {
             APPLICATION.deliverEvents();
         }
-        APPLICATION.the(SendingMail.class).round();
+        APPLICATION.the(MailWorker.class).round();
         return APPLICATION.the(SmtpServer.class).to(address).stream()
                 .map(OwnerMailbox::text)
                 .toList();

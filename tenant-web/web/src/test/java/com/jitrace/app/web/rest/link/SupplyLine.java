@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
 import com.jitrace.app.text.ItemNumbers;
@@ -87,9 +87,9 @@ public record SupplyLine(ApiClient sender, TestBrand customer, String party, Str
     /** This line as the maker's list has it. */
     public JsonObject consent(TestBrand maker, String gtin) {
         String supplier = APPLICATION
-                .the(Organisations.class)
+                .the(OrganisationDirectory.class)
                 .partyById(party)
-                .flatMap(one -> APPLICATION.the(Organisations.class).find(one.organisation()))
+                .flatMap(one -> APPLICATION.the(OrganisationDirectory.class).find(one.organisation()))
                 .orElseThrow()
                 .name();
         return maker.admin.list("supply-consents").stream()

@@ -2,10 +2,10 @@ package com.jitrace.app.web.rest.movement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.verification.Proving;
+import com.jitrace.app.consumer.verification.VerdictProofBuilder;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.insight.monthly.MonthlyReport;
-import com.jitrace.app.insight.monthly.ReadingMonthlyReports;
+import com.jitrace.app.insight.monthly.MonthlyReportService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.notification.Notification;
 import com.jitrace.app.organisation.notification.Notifications;
@@ -67,8 +67,9 @@ class PartnerStepsIT {
         Reply answer = ApiClient.VISITOR
                 .get("items/" + bottles.gtin() + "/" + bottles.code(bottle) + "?division=" + division)
                 .expect(200);
-        Proving proving = APPLICATION.the(Proving.class);
-        Signers signers = new Signers(Genesis.parse(proving.genesis()), Succession.parse(proving.succession()));
+        VerdictProofBuilder verdictProofBuilder = APPLICATION.the(VerdictProofBuilder.class);
+        Signers signers = new Signers(
+                Genesis.parse(verdictProofBuilder.genesis()), Succession.parse(verdictProofBuilder.succession()));
         assertThat(AnswerCheck.check(signers, LooseJsonReader.read(answer.bytes()), new Label("", bottles.code(bottle)))
                         .status())
                 .isIn("released", "sold");
@@ -144,12 +145,13 @@ class PartnerStepsIT {
     }
 
     private static Map<String, Long> salesOfTheMonth() {
-        ReadingMonthlyReports reports = APPLICATION.the(ReadingMonthlyReports.class);
+        MonthlyReportService monthlyReportService = APPLICATION.the(MonthlyReportService.class);
         return BRAND
                 .organisation
                 .as(
                         Role.BRAND_ADMIN,
-                        () -> reports.read(reports.choices().getFirst().toString(), Texts.in(Language.ENGLISH)))
+                        () -> monthlyReportService.read(
+                                monthlyReportService.choices().getFirst().toString(), Texts.in(Language.ENGLISH)))
                 .partners()
                 .stream()
                 .collect(Collectors.toMap(

@@ -3,9 +3,9 @@ package com.jitrace.app.web.rest.partner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.unit.Sscc;
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.Invitations;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.InvitationService;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -31,12 +31,12 @@ class ListedPartnersIT {
 
     @Test
     void aDealerListMakesNoOrganisationAndASecondUploadUpdatesByNumber() {
-        long organisations = APPLICATION.the(Organisations.class).count();
+        long organisations = APPLICATION.the(OrganisationDirectory.class).count();
         String[] first = {
             HEADER, "1,A-1,诚信烟酒（个体工商户）,联系人甲,0754-0000001,示例路1号,业务一部,广东省汕头市", "2,A-2,诚信烟酒（个体工商户）,,,,,河南省郑州市"
         };
         assertThat(upload(first).getInt("added")).isEqualTo(2);
-        assertThat(APPLICATION.the(Organisations.class).count()).isEqualTo(organisations);
+        assertThat(APPLICATION.the(OrganisationDirectory.class).count()).isEqualTo(organisations);
         assertThat(only("A-1").getString("state")).isEqualTo("ACTIVE");
         assertThat(only("A-1").getJsonArray("territory")).hasToString("[\"CN-4405\"]");
         JsonObject again = upload(first);
@@ -161,7 +161,7 @@ class ListedPartnersIT {
         ApiClient dealer = join(link(ADMIN, party));
         APPLICATION.settle();
 
-        assertThat(APPLICATION.the(Invitations.class).look(outdated)).isEmpty();
+        assertThat(APPLICATION.the(InvitationService.class).look(outdated)).isEmpty();
         ADMIN.send("POST", "tiers/" + party + "/links").expect(404);
         assertThat(dealer.get("despatches").text()).contains("DN-E1");
         dealer.record("receipts", Body.of("unit", sscc).in("CN-GD"));
@@ -194,12 +194,12 @@ class ListedPartnersIT {
         JsonObject admitted = ADMIN.record(
                 "tiers", dealer("总代商贸").and("login", "top@listed.example").and("admits", true));
         ApiClient distributor = join(admitted.getString("token"));
-        long organisations = APPLICATION.the(Organisations.class).count();
+        long organisations = APPLICATION.the(OrganisationDirectory.class).count();
         distributor.csv("tiers/imports", "名称,电话", "街角小店,123").expect(200);
         APPLICATION.settleAndPublish();
         String shop = only("街角小店").getString("party");
         assertThat(only("街角小店").getString("parent")).isEqualTo(admitted.getString("party"));
-        assertThat(APPLICATION.the(Organisations.class).count()).isEqualTo(organisations);
+        assertThat(APPLICATION.the(OrganisationDirectory.class).count()).isEqualTo(organisations);
         ADMIN.post("partners/" + shop + "/details", entry("街角小店", "SECRET-1")).expect(200);
 
         assertThat(distributor.get("tiers").text() + distributor.get("work").text())
@@ -260,9 +260,9 @@ class ListedPartnersIT {
     }
 
     private static ApiClient join(String token) {
-        Invitations.Joined joined =
-                (Invitations.Joined) APPLICATION.the(Invitations.class).accept(token, "sorghum from the red river");
+        InvitationService.Joined joined = (InvitationService.Joined)
+                APPLICATION.the(InvitationService.class).accept(token, "sorghum from the red river");
         return ApiClient.of(
-                APPLICATION.the(Accounts.class).byLogin(joined.login()).orElseThrow());
+                APPLICATION.the(AccountService.class).byLogin(joined.login()).orElseThrow());
     }
 }

@@ -3,12 +3,12 @@ package com.jitrace.app.web.rest.partner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.scananalysis.ItemWay;
-import com.jitrace.app.consumer.verification.Verifying;
+import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
-import com.jitrace.app.goods.arrival.ConfirmingDeliveries;
-import com.jitrace.app.goods.catalogue.PresentingBrand;
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.Invitations;
+import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
+import com.jitrace.app.goods.catalogue.BrandPresentationService;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -204,7 +204,7 @@ class TerritoriesIT {
         pass(Duration.ofMinutes(1));
         BRAND.organisation.as(
                 Role.BRAND_ADMIN,
-                () -> APPLICATION.the(ConfirmingDeliveries.class).confirm(party, ""));
+                () -> APPLICATION.the(DeliveryConfirmationService.class).confirm(party, ""));
         hideTerritories(true);
 
         assertThat(fitting(0, "CN-SC")).isEmpty();
@@ -215,7 +215,7 @@ class TerritoriesIT {
 
     private static void hideTerritories(boolean hidden) {
         BRAND.organisation.as(Role.BRAND_ADMIN, () -> {
-            APPLICATION.the(PresentingBrand.class).hideTerritories(hidden);
+            APPLICATION.the(BrandPresentationService.class).hideTerritories(hidden);
             return true;
         });
     }
@@ -244,7 +244,7 @@ class TerritoriesIT {
 
     private ItemWay way(int item) {
         return APPLICATION
-                .the(Verifying.class)
+                .the(VerdictService.class)
                 .look(bottles.code(item))
                 .checked()
                 .orElseThrow()
@@ -274,12 +274,15 @@ class TerritoriesIT {
 
     private static Member admit(ApiClient patron, Body partner, String login) {
         JsonObject admitted = patron.record("tiers", partner.and("login", login + "@territories.example"));
-        Invitations.Joined joined = (Invitations.Joined)
-                APPLICATION.the(Invitations.class).accept(admitted.getString("token"), "sorghum from the red river");
+        InvitationService.Joined joined = (InvitationService.Joined) APPLICATION
+                .the(InvitationService.class)
+                .accept(admitted.getString("token"), "sorghum from the red river");
         return new Member(
                 admitted.getString("party"),
-                ApiClient.of(
-                        APPLICATION.the(Accounts.class).byLogin(joined.login()).orElseThrow()));
+                ApiClient.of(APPLICATION
+                        .the(AccountService.class)
+                        .byLogin(joined.login())
+                        .orElseThrow()));
     }
 
     private static String path(String party) {

@@ -2,8 +2,8 @@ package com.jitrace.app.web.rest.partner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.Invitations;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
@@ -177,11 +177,11 @@ class TiersIT {
     }
 
     private static SignedIn join(JsonObject link) {
-        Invitations.Acceptance joined =
-                APPLICATION.the(Invitations.class).accept(link.getString("token"), "tea from the seventh hill");
+        InvitationService.Acceptance joined =
+                APPLICATION.the(InvitationService.class).accept(link.getString("token"), "tea from the seventh hill");
         return APPLICATION
-                .the(Accounts.class)
-                .byLogin(((Invitations.Joined) joined).login())
+                .the(AccountService.class)
+                .byLogin(((InvitationService.Joined) joined).login())
                 .orElseThrow();
     }
 

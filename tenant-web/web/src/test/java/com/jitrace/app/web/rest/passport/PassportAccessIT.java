@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.extension.PassportValues;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.organisation.account.ClosingOrganisations;
+import com.jitrace.app.organisation.account.OrganisationCloser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -164,7 +164,7 @@ class PassportAccessIT {
                     .execute(session);
             return true;
         });
-        APPLICATION.the(ClosingOrganisations.class).round();
+        APPLICATION.the(OrganisationCloser.class).round();
         leaving.admin().get("passports").expect(401);
 
         later(Duration.ofDays(400), () -> {

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.json.JsonFactory;
-import com.jitrace.app.passport.reading.ReadingPassports;
+import com.jitrace.app.passport.reading.PublicPassportService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
 import com.jitrace.app.web.testing.ApiClient;
@@ -219,7 +219,7 @@ class PassportVersionsIT {
 
     private static Optional<String> pageOf(Batch some, int index) {
         return APPLICATION
-                .the(ReadingPassports.class)
+                .the(PublicPassportService.class)
                 .pageOf(TestCodes.of(some.ref()).item(index));
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.passport.writing.PassportOutcome;
-import com.jitrace.app.passport.writing.WritingPassports;
+import com.jitrace.app.passport.writing.PassportResult;
+import com.jitrace.app.passport.writing.PassportService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -57,9 +57,9 @@ record TestBatteries(TestBrand brand) {
         assertThat(brand.organisation.as(
                         Role.BRAND_USER,
                         () -> TestApplication.running()
-                                .the(WritingPassports.class)
+                                .the(PassportService.class)
                                 .writeExample("battery", batch.gtin())))
-                .isInstanceOf(PassportOutcome.Written.class);
+                .isInstanceOf(PassportResult.Written.class);
         TestApplication.running().settleAndPublish();
     }
 

@@ -2,10 +2,10 @@ package com.jitrace.app.web.rest.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.Invitations;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Invitee;
-import com.jitrace.app.organisation.account.PasswordLinks;
+import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.testing.TestApplication;
@@ -40,7 +40,7 @@ class AdministratorsIT {
         Reply link = asker.send("POST", path);
         assertThat(link.object().getBoolean("pending")).isTrue();
         SignedIn invited = TestPeople.join(APPLICATION
-                .the(Invitations.class)
+                .the(InvitationService.class)
                 .invite(
                         operators.id(),
                         new Invitee("invited@operating", "Invited", Set.of(Role.OPERATOR), false),
@@ -59,7 +59,7 @@ class AdministratorsIT {
 
     private static boolean opens(Reply link) {
         return APPLICATION
-                .the(PasswordLinks.class)
+                .the(PasswordLinkService.class)
                 .login(link.expect(201).object().getString("page").replaceFirst(".*token=", ""))
                 .isPresent();
     }
@@ -69,7 +69,7 @@ class AdministratorsIT {
         ApiClient leaving = ApiClient.of(founder);
         ApiClient staying = ApiClient.of(clerk);
         String ofFounder = "people/" + founder.accountId();
-        String login = APPLICATION.the(Accounts.class).login(founder.accountId());
+        String login = APPLICATION.the(AccountService.class).login(founder.accountId());
         String invitation = TestPeople.invite(founder, "friend@led", Role.CLERK);
         assertThat(leaving.send("DELETE", ofFounder + "/appointments").faults()).containsExactly("team.last-admin");
         staying.send("POST", "people/" + clerk.accountId() + "/appointments").expect(403);
@@ -78,14 +78,14 @@ class AdministratorsIT {
 
         staying.send("DELETE", ofFounder + "/appointments").expect(204);
         leaving.get("people/access").expect(403);
-        assertThat(APPLICATION.the(Invitations.class).look(invitation)).isEmpty();
+        assertThat(APPLICATION.the(InvitationService.class).look(invitation)).isEmpty();
         assertThat(staying.send("POST", ofFounder + "/erasures").faults()).containsExactly("team.erase-enabled");
         staying.send("POST", ofFounder + "/disablings").expect(204);
         staying.send("POST", ofFounder + "/erasures").expect(204);
         staying.send("POST", ofFounder + "/enablings").expect(404);
-        assertThat(APPLICATION.the(Accounts.class).byLogin(login)).isEmpty();
+        assertThat(APPLICATION.the(AccountService.class).byLogin(login)).isEmpty();
         assertThat(APPLICATION
-                        .the(Accounts.class)
+                        .the(AccountService.class)
                         .byId(founder.accountId())
                         .orElseThrow()
                         .displayName())

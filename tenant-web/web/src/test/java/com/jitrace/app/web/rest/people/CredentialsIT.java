@@ -2,8 +2,8 @@ package com.jitrace.app.web.rest.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.account.Accounts;
-import com.jitrace.app.organisation.account.PasswordLinks;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.testing.TestApplication;
@@ -22,12 +22,12 @@ class CredentialsIT {
     private static final TestBrand BRAND = TestBrand.fresh("Credentials");
     private static final SignedIn OPERATOR =
             TestOrganisation.operator(APPLICATION).person(Role.OPERATOR);
-    private static final PasswordLinks LINKS = APPLICATION.the(PasswordLinks.class);
+    private static final PasswordLinkService LINKS = APPLICATION.the(PasswordLinkService.class);
     private static final String ADDRESS = "198.51.100.62";
     private static final String NEW_PASSWORD = "a lamp beside seven rivers";
 
     private final SignedIn colleague = BRAND.organisation.anotherPerson(Role.BRAND_USER);
-    private final String login = APPLICATION.the(Accounts.class).login(colleague.accountId());
+    private final String login = APPLICATION.the(AccountService.class).login(colleague.accountId());
 
     @Test
     void aPasswordLinkIsOnlyForAColleagueOrAnOnlyAdministrator() {
@@ -49,12 +49,12 @@ class CredentialsIT {
 
     @Test
     void onlyTheNewestLinkReplacesThePasswordAndOnlyOnce() {
-        assertThat(LINKS.choose(token(), TestPeople.PASSWORD)).isEqualTo(new PasswordLinks.Chosen(login));
+        assertThat(LINKS.choose(token(), TestPeople.PASSWORD)).isEqualTo(new PasswordLinkService.Chosen(login));
         String older = token();
         String newer = token();
         assertThat(LINKS.login(older)).isEmpty();
-        assertThat(LINKS.choose(newer, "password1234")).isInstanceOf(PasswordLinks.NotChosen.class);
-        assertThat(LINKS.choose(newer, NEW_PASSWORD)).isEqualTo(new PasswordLinks.Chosen(login));
+        assertThat(LINKS.choose(newer, "password1234")).isInstanceOf(PasswordLinkService.NotChosen.class);
+        assertThat(LINKS.choose(newer, NEW_PASSWORD)).isEqualTo(new PasswordLinkService.Chosen(login));
         assertThat(LINKS.login(newer)).isEmpty();
         assertThat(signsIn(TestPeople.PASSWORD)).isFalse();
         assertThat(signsIn(NEW_PASSWORD)).isTrue();
@@ -63,7 +63,7 @@ class CredentialsIT {
 
     @Test
     void aDisabledAccountHasNeitherPasswordNorLink() {
-        assertThat(LINKS.choose(token(), NEW_PASSWORD)).isEqualTo(new PasswordLinks.Chosen(login));
+        assertThat(LINKS.choose(token(), NEW_PASSWORD)).isEqualTo(new PasswordLinkService.Chosen(login));
         String person = "people/" + colleague.accountId();
         BRAND.admin
                 .post(person + "/roles", Body.of("roles", List.of("AUDITOR")))
@@ -116,7 +116,7 @@ class CredentialsIT {
     }
 
     private boolean signsIn(String password) {
-        return TestPeople.signInFrom(ADDRESS, login, password) instanceof Accounts.Welcome;
+        return TestPeople.signInFrom(ADDRESS, login, password) instanceof AccountService.Welcome;
     }
 
     private static List<String> loggedKinds() {

@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.exchange.route.DocumentOutcome;
+import com.jitrace.app.exchange.route.DocumentResult;
 import com.jitrace.app.exchange.route.Route;
 import com.jitrace.app.exchange.route.RouteFault;
 import com.jitrace.app.exchange.route.RouteRepository;
@@ -254,7 +254,7 @@ class EveryDoorIT {
         assertThat(belts.acts(0)).containsExactly("release");
     }
 
-    private static DocumentOutcome fromAConnector(TradeDocument document) {
+    private static DocumentResult fromAConnector(TradeDocument document) {
         try (TestRoute hook = TestRoute.of(
                 BRAND.admin,
                 "sap-idoc",

@@ -2,13 +2,13 @@ package com.jitrace.app.web.rest.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.exchange.route.ManagingRoutes;
+import com.jitrace.app.exchange.route.RouteControlService;
 import com.jitrace.app.exchange.route.RouteRepository;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.table.TableKind;
-import com.jitrace.app.table.UnreadableTable;
+import com.jitrace.app.table.UnreadableTableException;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -154,7 +154,7 @@ class FolderRoutesIT {
     }
 
     @Test
-    void aPartnersWorkbookHasItsOwnStockOnly() throws IOException, UnreadableTable {
+    void aPartnersWorkbookHasItsOwnStockOnly() throws IOException, UnreadableTableException {
         Batch wine = BRAND.released(PRODUCT, 5);
         TestPartner shop = BRAND.newPartner("Cellar");
         shop.authorise(TestPartner.scope("receive"));
@@ -234,13 +234,13 @@ class FolderRoutesIT {
                     .containsOnly(
                             "early.json WAITING 1 [captures.counts, capture.not-released]",
                             "counted.json RECORDED 1 [captures.counts, epcis.quantities-noted, epcis.stored.other-goods]");
-            ManagingRoutes managing = TestRoute.APPLICATION.the(ManagingRoutes.class);
-            assertThat(BRAND.organisation.as(Role.BRAND_ADMIN, managing::countFailed))
+            RouteControlService routeControlService = TestRoute.APPLICATION.the(RouteControlService.class);
+            assertThat(BRAND.organisation.as(Role.BRAND_ADMIN, routeControlService::countFailed))
                     .containsEntry(sales.id(), 1L);
 
             BRAND.admin.record("releases", cider.all());
             String receipt = sales.receipts().getFirst().getString("id");
-            BRAND.organisation.as(Role.BRAND_ADMIN, () -> managing.retry(receipt));
+            BRAND.organisation.as(Role.BRAND_ADMIN, () -> routeControlService.retry(receipt));
             TestRoute.after(Duration.ofSeconds(20));
             events.runToEnd();
             sales.runToEnd();

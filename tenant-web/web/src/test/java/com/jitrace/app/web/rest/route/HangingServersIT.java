@@ -2,13 +2,13 @@ package com.jitrace.app.web.rest.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.exchange.webhook.ManagingWebhooks;
 import com.jitrace.app.exchange.webhook.WebhookForm;
+import com.jitrace.app.exchange.webhook.WebhookService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.event.DomainEvent;
-import com.jitrace.app.organisation.event.Events;
+import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.outbox.OutboxSender;
@@ -167,15 +167,15 @@ public class HangingServersIT {
     }
 
     private void addWebhook(TestOrganisation organisation, Role role, TestReceiver receiver) {
-        ManagingWebhooks webhooks = APPLICATION.the(ManagingWebhooks.class);
-        var added = (ManagingWebhooks.Added)
-                organisation.as(role, () -> webhooks.add(new WebhookForm("", receiver.url(), List.of("alert.*"))));
-        deletions.add(() -> organisation.as(role, () -> webhooks.delete(added.id())));
+        WebhookService webhookService = APPLICATION.the(WebhookService.class);
+        var added = (WebhookService.Added) organisation.as(
+                role, () -> webhookService.add(new WebhookForm("", receiver.url(), List.of("alert.*"))));
+        deletions.add(() -> organisation.as(role, () -> webhookService.delete(added.id())));
     }
 
     private static void ping(TestOrganisation organisation) {
         APPLICATION.the(Databases.class).inTransaction(organisation.id(), () -> {
-            APPLICATION.the(Events.class).publish(new Ping("alert.ping", "1"));
+            APPLICATION.the(EventPublisher.class).publish(new Ping("alert.ping", "1"));
             return true;
         });
     }

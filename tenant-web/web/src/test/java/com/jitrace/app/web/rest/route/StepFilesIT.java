@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
-import com.jitrace.app.goods.media.TakingFiles;
+import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -83,13 +83,13 @@ class StepFilesIT {
         Databases databases = APPLICATION.the(Databases.class);
         databases.of(
                 BRAND.organisation.id(),
-                Sql.of("UPDATE media_space SET bytes = bytes + ?", TakingFiles.SPACE_BYTES_MAX)::update);
+                Sql.of("UPDATE media_space SET bytes = bytes + ?", MediaUploadService.SPACE_BYTES_MAX)::update);
         try {
             assertThat(LAB.distributor.post("steps", tasting()).faults()).containsExactly("attachment.no-space");
         } finally {
             databases.of(
                     BRAND.organisation.id(),
-                    Sql.of("UPDATE media_space SET bytes = bytes - ?", TakingFiles.SPACE_BYTES_MAX)::update);
+                    Sql.of("UPDATE media_space SET bytes = bytes - ?", MediaUploadService.SPACE_BYTES_MAX)::update);
         }
         APPLICATION.settleAndPublish();
         assertThat(tins.acts(0)).doesNotContain("observe");

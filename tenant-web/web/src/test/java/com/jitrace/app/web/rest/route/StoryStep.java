@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.route;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
 import com.jitrace.app.exchange.epcis.format.EpcisEvent;
-import com.jitrace.app.exchange.epcis.format.Namespaces;
+import com.jitrace.app.exchange.epcis.format.ExtensionNamespaces;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
@@ -105,7 +105,7 @@ record StoryStep(Kind kind, Batch batch, List<String> labels, String other, Map<
     }
 
     static Body document(Body... events) {
-        return Body.of("@context", List.of(Namespaces.CONTEXT, Body.of("jitrace", "urn:jitrace:epcis:")))
+        return Body.of("@context", List.of(ExtensionNamespaces.CONTEXT, Body.of("jitrace", "urn:jitrace:epcis:")))
                 .and("type", "EPCISDocument")
                 .and("schemaVersion", "2.0")
                 .and("creationDate", "2031-01-01T00:00:00Z")

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
-import com.jitrace.app.organisation.credential.Secrets;
-import com.jitrace.app.organisation.partner.Partnerships;
+import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.tenancy.Databases;
-import com.jitrace.app.organisation.tenancy.Organisations;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.web.testing.ApiClient;
 import com.jitrace.app.web.testing.Batch;
@@ -245,11 +245,11 @@ class TransportsIT {
 
         String forged = middle.replace("52475892", "52475893");
         Map<String, String> changed = new HashMap<>(files);
-        changed.remove("documents/" + Secrets.sha256(middle));
-        changed.put("documents/" + Secrets.sha256(forged), forged);
+        changed.remove("documents/" + SecretTokens.sha256(middle));
+        changed.put("documents/" + SecretTokens.sha256(forged), forged);
         String manifest = Objects.requireNonNull(files.get("manifest.json"))
-                .replace(Secrets.sha256(middle), Secrets.sha256(forged));
-        changed.putAll(Map.of("manifest.json", manifest, "manifest.sha256", Secrets.sha256(manifest) + "\n"));
+                .replace(SecretTokens.sha256(middle), SecretTokens.sha256(forged));
+        changed.putAll(Map.of("manifest.json", manifest, "manifest.sha256", SecretTokens.sha256(manifest) + "\n"));
         assertThat(check(folder, changed))
                 .as("changed in the file, with a new manifest")
                 .startsWith("1 ")
@@ -263,7 +263,7 @@ class TransportsIT {
         assertThat(check(folder, dossier()))
                 .as("changed in the database")
                 .startsWith("1 ")
-                .contains(Secrets.sha256(middle));
+                .contains(SecretTokens.sha256(middle));
     }
 
     @Test
@@ -274,10 +274,10 @@ class TransportsIT {
         drive(link).expect(200);
 
         APPLICATION
-                .the(Partnerships.class)
+                .the(PartnershipService.class)
                 .end(
                         APPLICATION
-                                .the(Organisations.class)
+                                .the(OrganisationDirectory.class)
                                 .partyById(former.party)
                                 .orElseThrow(),
                         true);

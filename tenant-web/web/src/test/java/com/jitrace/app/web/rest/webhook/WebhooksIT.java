@@ -2,7 +2,7 @@ package com.jitrace.app.web.rest.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.exchange.webhook.ManagingWebhooks;
+import com.jitrace.app.exchange.webhook.WebhookService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestReceiver;
 import com.jitrace.app.web.testing.ApiClient;
@@ -134,7 +134,7 @@ class WebhooksIT {
                 form.and("topics", List.of("ALERTS")))) {
             ADMIN.post("webhooks", wrong).expect(400);
         }
-        IntStream.range(1, ManagingWebhooks.WEBHOOKS_MAX)
+        IntStream.range(1, WebhookService.WEBHOOKS_MAX)
                 .forEach(more -> ADMIN.post("webhooks", chat).expect(201));
         assertThat(ADMIN.post("webhooks", chat).faults()).containsExactly("webhook.too-many");
     }
@@ -157,7 +157,7 @@ class WebhooksIT {
         assertThat(ADMIN.read(path).getString("url")).isEqualTo(receiver.url());
         ADMIN.post(path + "/disablings", Body.EMPTY).expect(204);
         assertThat(ADMIN.post(path, form.and("label", "仓库")).expect(200).text()).contains("仓库", "\"OFF\"");
-        IntStream.range(1, ManagingWebhooks.WEBHOOKS_MAX)
+        IntStream.range(1, WebhookService.WEBHOOKS_MAX)
                 .forEach(more -> ADMIN.post("webhooks", form).expect(201));
         assertThat(ADMIN.post("webhooks", form).faults()).containsExactly("webhook.too-many");
     }

@@ -3,7 +3,7 @@ package com.jitrace.app.web.rest.work;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.job.Jobs;
+import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.notification.Notifications;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -50,7 +50,7 @@ class WorkListsIT {
     @Test
     void jobsOfTheSameMomentAreEachListedOnce() {
         int before = BRAND.admin.list("jobs").size();
-        int added = Jobs.ROWS_MAX + 5;
+        int added = JobService.ROWS_MAX + 5;
         run(IntStream.range(0, added)
                 .mapToObj(number -> Sql.of(
                         "INSERT INTO job (id, kind, subject, parameters, state, created_by, created_by_name, created_at)"

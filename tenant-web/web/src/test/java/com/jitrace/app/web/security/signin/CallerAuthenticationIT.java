@@ -2,14 +2,14 @@ package com.jitrace.app.web.security.signin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.organisation.factor.Assurances;
-import com.jitrace.app.organisation.signon.SigningOn;
+import com.jitrace.app.organisation.factor.SessionAssuranceService;
+import com.jitrace.app.organisation.signon.SignOnService;
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.security.SecurityFilter;
-import com.jitrace.app.web.security.Sessions;
+import com.jitrace.app.web.security.SessionGuard;
 import com.jitrace.app.web.testing.ApiClient;
 import jakarta.security.enterprise.AuthenticationStatus;
 import jakarta.security.enterprise.authentication.mechanism.http.HttpMessageContextWrapper;
@@ -61,9 +61,9 @@ class CallerAuthenticationIT {
                             application.the(Databases.class).readControl(Sql.of("SELECT SLEEP(?)", seconds)::number);
                             return CredentialValidationResult.INVALID_RESULT;
                         },
-                        application.the(Sessions.class),
-                        application.the(Assurances.class),
-                        application.the(SigningOn.class),
+                        application.the(SessionGuard.class),
+                        application.the(SessionAssuranceService.class),
+                        application.the(SignOnService.class),
                         new DatabaseDeadline.Limit(Duration.ofMillis(300)))
                 .identify(request, new Nobody());
         return attributes;

@@ -1,0 +1,107 @@
+package com.jitrace.app.channel.casework;
+
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.casefacts.CaseFactQueries;
+import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.consumer.report.ProblemReportRepository;
+import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
+import com.jitrace.app.goods.media.CleanPhoto;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Shows the cases of the signed-in user's brand. Each method gives nothing for an alert that does not exist. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+public class CaseViewService {
+    private final UnitOfWork unitOfWork;
+    private final AccountService accountService;
+    private final AlertRepository alertRepository;
+    private final CaseFactQueries.Factory caseFactQueriesFactory;
+    private final CaseLogRepository caseLogRepository;
+    private final CaseRepository caseRepository;
+    private final ProblemReportRepository problemReportRepository;
+    private final CheckHistoryRepository checkHistoryRepository;
+
+    @Inject
+    CaseViewService(
+            UnitOfWork unitOfWork,
+            AccountService accountService,
+            AlertRepository alertRepository,
+            CaseFactQueries.Factory caseFactQueriesFactory,
+            CaseLogRepository caseLogRepository,
+            CaseRepository caseRepository,
+            ProblemReportRepository problemReportRepository,
+            CheckHistoryRepository checkHistoryRepository) {
+        this.unitOfWork = unitOfWork;
+        this.accountService = accountService;
+        this.alertRepository = alertRepository;
+        this.caseFactQueriesFactory = caseFactQueriesFactory;
+        this.caseLogRepository = caseLogRepository;
+        this.caseRepository = caseRepository;
+        this.problemReportRepository = problemReportRepository;
+        this.checkHistoryRepository = checkHistoryRepository;
+    }
+
+    public Optional<CaseFile> find(long id) {
+        return of(id, CaseFactQueries::alert).map(alert -> {
+            String assignee = alert.assignee().isEmpty()
+                    ? ""
+                    : accountService
+                            .byId(alert.assignee())
+                            .map(SignedIn::displayName)
+                            .orElse("");
+            AlertFinding.Goods goods = alert.finding().goods();
+            return unitOfWork.inTransaction(() -> new CaseFile(
+                    alert,
+                    assignee,
+                    caseLogRepository.entriesOf(id),
+                    checkHistoryRepository.of(goods.ref(), goods.index(), unitOfWork.now()),
+                    caseFactQueriesFactory.create(alert, unitOfWork.now()).way()));
+        });
+    }
+
+    /** Some of a case's facts, read in one transaction. */
+    public <T> Optional<T> of(long id, Function<CaseFactQueries, T> part) {
+        return unitOfWork.inTransaction(() -> alertRepository
+                .find(id)
+                .map(alert -> part.apply(caseFactQueriesFactory.create(alert, unitOfWork.now()))));
+    }
+
+    /** A page of the case's reports. */
+    public Optional<ListRows<ProblemReport>> page(long id, ListQuery query) {
+        return of(id, facts -> caseRepository.reportIds(facts, query))
+                .map(found -> found.load(ids -> unitOfWork.inTransaction(() -> problemReportRepository.load(ids))));
+    }
+
+    /** The case's reports after the first {@code offset}, newest first. */
+    public Optional<List<ProblemReport>> list(long id, int offset, int rowsMax) {
+        return of(id, facts -> caseRepository.reports(facts, offset, rowsMax));
+    }
+
+    /** The ids of the case's reports that are not closed and had come by this time. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+    public List<String> unclosedReports(long id, long until) {
+        return of(id, facts -> caseRepository.unclosedReports(facts, until)).orElse(List.of());
+    }
+
+    /** The cases that a report raised or was attached to, oldest first. */
+    public List<Long> list(String report) {
+        return unitOfWork.inTransaction(() -> caseRepository.casesOfReport(report));
+    }
+
+    /** One of the case's photos. */
+    public Optional<CleanPhoto> one(long id, String hash) {
+        return unitOfWork.inTransaction(() -> caseRepository.findPhoto(id, hash));
+    }
+}

@@ -1,0 +1,144 @@
+package com.jitrace.app.channel.casework;
+
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.consumer.report.ProblemReport;
+import com.jitrace.app.goods.media.CleanPhoto;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Assigns cases, and adds notes, photos and consumers' reports to them. A decided case still takes all but an assignment. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class CaseworkService {
+    public static final int PHOTOS_MAX = 12;
+    public static final int CAPTION_CHARACTERS_MAX = 200;
+
+    private final UnitOfWork unitOfWork;
+    private final AccountService accountService;
+    private final EventPublisher eventPublisher;
+    private final AlertRepository alertRepository;
+    private final CaseLogRepository caseLogRepository;
+    private final CaseRepository caseRepository;
+
+    @Inject
+    CaseworkService(
+            UnitOfWork unitOfWork,
+            AccountService accountService,
+            EventPublisher eventPublisher,
+            AlertRepository alertRepository,
+            CaseLogRepository caseLogRepository,
+            CaseRepository caseRepository) {
+        this.unitOfWork = unitOfWork;
+        this.accountService = accountService;
+        this.eventPublisher = eventPublisher;
+        this.alertRepository = alertRepository;
+        this.caseLogRepository = caseLogRepository;
+        this.caseRepository = caseRepository;
+    }
+
+    /** Those to whom a case can be given, by name. */
+    public List<SignedIn> colleagues() {
+        return accountService
+                .having(unitOfWork.user().organisation(), Set.of(Role.BRAND_ADMIN, Role.BRAND_USER))
+                .stream()
+                .flatMap(account -> accountService.byId(account).stream())
+                .sorted(Comparator.comparing(SignedIn::displayName))
+                .toList();
+    }
+
+    /** @param account a colleague, who is notified; or "" for nobody */
+    public CaseStepResult assign(long id, String account) {
+        Optional<SignedIn> colleague = colleagues().stream()
+                .filter(one -> one.accountId().equals(account))
+                .findFirst();
+        if (colleague.isEmpty() && !account.isEmpty()) {
+            return CaseStepResult.NO_COLLEAGUE;
+        }
+        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
+            if (!alert.isOpen()) {
+                return CaseStepResult.ALREADY_DECIDED;
+            } else if (!alert.assignee().equals(account)) {
+                alertRepository.assign(id, account, unitOfWork.now());
+                if (colleague.isPresent()) {
+                    caseRepository.takeUp(id);
+                }
+                long entry = add(
+                        id,
+                        colleague.isPresent() ? CaseStep.ASSIGNED : CaseStep.UNASSIGNED,
+                        colleague.map(SignedIn::displayName).orElse(""),
+                        "");
+                if (colleague.isPresent() && !account.equals(unitOfWork.user().accountId())) {
+                    eventPublisher.publish(new CaseAssigned(id, account, entry));
+                }
+            }
+            return CaseStepResult.DONE;
+        }));
+    }
+
+    /** Adds a note, which no partner sees. */
+    public CaseStepResult note(long id, String words) {
+        if (!CaseEntry.areWords(words)) {
+            return CaseStepResult.WORDS;
+        }
+        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
+            add(id, CaseStep.NOTE, "", words);
+            return CaseStepResult.DONE;
+        }));
+    }
+
+    /** Keeps only the pixels of an upload. The same photo is added once. Throws {@link com.jitrace.app.limit.NoFreeSlotException} when too many come at once. */
+    public CaseStepResult addPhoto(long id, byte[] upload, String caption) {
+        Optional<CleanPhoto> photo =
+                caption.length() > CAPTION_CHARACTERS_MAX ? Optional.empty() : CleanPhoto.of(upload);
+        if (photo.isEmpty()) {
+            return CaseStepResult.NOT_A_PHOTO;
+        }
+        byte[] jpeg = photo.get().jpeg();
+        String hash = Hash.over(jpeg).hex();
+        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
+            List<String> stored = caseRepository.photoHashes(id);
+            if (stored.contains(hash)) {
+                return CaseStepResult.DONE;
+            } else if (stored.size() >= PHOTOS_MAX) {
+                return CaseStepResult.TOO_MANY_PHOTOS;
+            }
+            caseRepository.insertPhoto(id, hash, jpeg, unitOfWork.now());
+            add(id, CaseStep.PHOTO, hash, caption);
+            return CaseStepResult.DONE;
+        }));
+    }
+
+    /** @param report the id or the reference of a consumer's report */
+    public CaseStepResult attach(long id, String report) {
+        String named = AsciiColumn.searchValue(report.strip());
+        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
+            List<ProblemReport> found = caseRepository.findReports(named);
+            if (found.isEmpty()) {
+                return CaseStepResult.NO_REPORT;
+            }
+            String reportId = found.getFirst().id();
+            if (!caseRepository.hasReport(id, reportId)) {
+                caseRepository.attachReport(id, reportId);
+                add(id, CaseStep.REPORT, found.getFirst().reference(), "");
+            }
+            return CaseStepResult.DONE;
+        }));
+    }
+
+    private long add(long id, CaseStep step, String subject, String words) {
+        return caseLogRepository.add(
+                id, new CaseEntry(step, unitOfWork.user().displayName(), subject, words, unitOfWork.now()));
+    }
+}

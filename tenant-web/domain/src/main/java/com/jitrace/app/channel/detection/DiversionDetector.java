@@ -1,0 +1,273 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.alert.AlertStrength;
+import com.jitrace.app.consumer.scananalysis.AlertThresholds;
+import com.jitrace.app.consumer.scananalysis.CheckConcern;
+import com.jitrace.app.consumer.scananalysis.CountryShare;
+import com.jitrace.app.consumer.scananalysis.DestinationQueries;
+import com.jitrace.app.consumer.scananalysis.GoodsSighted;
+import com.jitrace.app.consumer.scananalysis.LotSightings;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
+import com.jitrace.app.governance.territory.TerritoryQueries;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Judges where a partner's goods are checked, in the caller's transaction on the brand's database. docs/protect/alerts.md explains the rules.
+ *
+ * @param now milliseconds since 1970
+ */
+record DiversionDetector(
+        AlertRepository alertRepository,
+        DetectionQueries detectionQueries,
+        DestinationQueries.Factory destinationQueriesFactory,
+        TerritoryQueries territoryQueries,
+        AlertThresholds thresholds,
+        long now) {
+    /** @param outside the sightings that show it */
+    private record Signs(SightingRepository outside, boolean weak, List<AlertFinding.Reason> reasons) {
+        AlertStrength strength() {
+            return weak ? AlertStrength.WEAK : SightingFindingFactory.byVoices(outside);
+        }
+    }
+
+    /** Judges the destination of a check within the partner's country. */
+    Optional<AlertFinding> ofDestination(GoodsSighted sighted) {
+        return destinations().routeOf(sighted).flatMap(this::ofRoute);
+    }
+
+    Optional<AlertFinding> ofRoute(DestinationQueries.Route route) {
+        return new DestinationDetector(destinations(), thresholds).judge(route).map(this::withTerritory);
+    }
+
+    DestinationQueries destinations() {
+        Duration time = Duration.ofMillis(now);
+        return destinationQueriesFactory.create(
+                time.minus(AlertFinding.PARTNER_PERIOD).toDays(), time.toDays());
+    }
+
+    /** A partner that diverts many lots gets one alert for them, but a lot keeps the alert that it has. */
+    Optional<AlertFinding> afterCheckOf(SightingRepository.PartnerLot lot) {
+        if (alertRepository
+                .latest(AlertKind.DIVERSION, SightingFindingFactory.subject(lot))
+                .isPresent()) {
+            return ofLot(lot);
+        }
+        Optional<AlertFinding> ofPartner = ofPartner(lot.holder());
+        return ofPartner
+                .filter(finding -> finding.strength() != AlertStrength.WEAK)
+                .or(() -> ofLot(lot))
+                .or(() -> ofPartner);
+    }
+
+    /** What holds now about the subject of an earlier finding. */
+    Optional<AlertFinding> again(AlertFinding earlier) {
+        if (earlier.destination().isPresent()) {
+            return ofRoute(new DestinationQueries.Route(
+                    earlier.partner(), earlier.destination().get()));
+        }
+        return earlier.isOfPartner() ? ofPartner(earlier.partner()) : ofLot(lotOf(earlier));
+    }
+
+    Optional<AlertFinding> ofLot(SightingRepository.PartnerLot lot) {
+        SightingRepository all = detectionQueries.sightingsOf(lot).with(CheckConcern.NONE, CheckConcern.OUTSIDE);
+        return judge(
+                byShare(lot.holder(), all, SightingRepository::shares).or(() -> byCountry(lot, all, all::shareIn)),
+                () -> byShare(lot.holder(), all, SightingRepository::sharesByVoices)
+                        .or(() -> byCountry(lot, all, all::shareByVoicesIn)),
+                signs -> ofLot(lot, signs));
+    }
+
+    private static AlertFinding ofLot(SightingRepository.PartnerLot lot, Signs signs) {
+        return SightingFindingFactory.ofLot(
+                AlertKind.DIVERSION,
+                lot,
+                signs.strength(),
+                SightingFindingFactory.extent(signs.outside()),
+                signs.reasons());
+    }
+
+    /** Each item counts towards an alert, because many phones can share a carrier's network. More than a weak one needs its rule to hold by voices too. */
+    private Optional<AlertFinding> judge(
+            Optional<Signs> byItems, Supplier<Optional<Signs>> byVoices, Function<Signs, AlertFinding> finding) {
+        return byItems.map(signs -> byVoices.get()
+                .filter(backed -> !backed.outside().areOfOneSource())
+                .map(finding)
+                .map(this::withTerritory)
+                .orElseGet(() -> finding.apply(signs).uncorroborated()));
+    }
+
+    private AlertFinding withTerritory(AlertFinding finding) {
+        return finding.withTerritory(
+                territoryQueries.of(finding.partner()).present(finding.goods().productId(), now));
+    }
+
+    /** Adds up the partner's lots that have no alert of their own. One diverted lot and a stray item of another are left to the rule for lots. */
+    private Optional<AlertFinding> ofPartner(String party) {
+        SightingRepository all = withoutAlert(party);
+        Predicate<Signs> ofSeveralLots = signs -> signs.outside().itemsOfFurtherLots() >= thresholds.divertedItems();
+        return judge(
+                byShare(party, all, SightingRepository::shares).filter(ofSeveralLots),
+                () -> byShare(party, all, SightingRepository::sharesByVoices).filter(ofSeveralLots),
+                signs -> ofPartner(AlertKind.DIVERSION, party, signs));
+    }
+
+    Optional<AlertFinding> ofSales(String party) {
+        SightingRepository sold = recent(party).with(CheckConcern.SOLD);
+        return judge(
+                bySales(sold, sold.shareIn("")),
+                () -> bySales(sold, sold.shareByVoicesIn("")),
+                signs -> ofPartner(AlertKind.SALES_ABROAD, party, signs));
+    }
+
+    private static Optional<Signs> bySales(SightingRepository sold, CountryShare abroad) {
+        return Optional.of(abroad)
+                .filter(CountryShare::isMost)
+                .map(share -> new Signs(
+                        sold.abroad(), false, List.of(new AlertFinding.Reason("sales-abroad", share.percent()))));
+    }
+
+    private static AlertFinding ofPartner(AlertKind kind, String party, Signs signs) {
+        SightingRepository.Sum sum = signs.outside().sum();
+        return new AlertFinding(
+                kind,
+                party,
+                signs.strength(),
+                party,
+                new AlertFinding.Goods(sum.productId(), "", "", -1),
+                SightingFindingFactory.extent(signs.outside()),
+                Stream.concat(signs.reasons().stream(), Stream.of(new AlertFinding.Reason("lots", sum.lots())))
+                        .toList());
+    }
+
+    private Optional<Signs> byShare(
+            String party, SightingRepository all, Function<SightingRepository, LotSightings> count) {
+        LotSightings shares = count.apply(all);
+        SightingRepository outside = all.with(CheckConcern.OUTSIDE);
+        List<AlertFinding.Reason> reasons = new ArrayList<>();
+        boolean named = shares.isDiverted(thresholds);
+        boolean abroad = shares.isDivertedAbroad(thresholds);
+        if (named) {
+            reasons.add(new AlertFinding.Reason("share-outside", 100L * shares.namedOutside() / shares.named()));
+        }
+        if (abroad) {
+            reasons.add(
+                    new AlertFinding.Reason("guessed-share-abroad", 100L * shares.guessedAbroad() / shares.guessed()));
+        } else if (named && shares.guessedOutside() > 0) {
+            reasons.add(new AlertFinding.Reason("guessed-too", shares.guessedOutside()));
+        }
+        if (named || abroad) {
+            return Optional.of(new Signs(outside.namedOrAbroad(), false, reasons));
+        }
+        return Optional.of(all)
+                .filter(some -> shares.isScattered(thresholds))
+                .flatMap(some -> scattered(party, some, count))
+                .or(() -> byGuesses(outside, shares));
+    }
+
+    /** Leaves out the destinations that have an alert of their own. */
+    private Optional<Signs> scattered(
+            String party, SightingRepository all, Function<SightingRepository, LotSightings> count) {
+        List<String> alerted = standing(party)
+                .flatMap(finding -> finding.destination().stream())
+                .toList();
+        SightingRepository rest = alerted.isEmpty() ? all : all.withoutDestinations(alerted);
+        return Optional.of(count.apply(rest))
+                .filter(shares -> shares.isScattered(thresholds))
+                .map(shares -> new Signs(
+                        rest.with(CheckConcern.OUTSIDE).named(),
+                        true,
+                        List.of(
+                                new AlertFinding.Reason("share-outside", 100L * shares.namedOutside() / shares.named()),
+                                new AlertFinding.Reason("scattered", ""))));
+    }
+
+    private Optional<Signs> byGuesses(SightingRepository outside, LotSightings shares) {
+        return shares.seemsDiverted(thresholds)
+                ? Optional.of(new Signs(
+                        outside.guessed(),
+                        true,
+                        List.of(new AlertFinding.Reason(
+                                "guessed-share-outside", 100L * shares.guessedOutside() / shares.guessed()))))
+                : Optional.empty();
+    }
+
+    private Optional<Signs> byCountry(
+            SightingRepository.PartnerLot lot, SightingRepository all, Function<String, CountryShare> shareIn) {
+        SightingRepository outside = all.with(CheckConcern.OUTSIDE);
+        return outside.topCountry(thresholds.divertedItems())
+                .map(shareIn)
+                .filter(share -> share.standsOutFrom(
+                        withoutAlert(lot.holder()).withoutLot(lot).shareIn(share.country()), thresholds))
+                .map(share -> new Signs(
+                        outside.namedOrAbroad(),
+                        false,
+                        List.of(
+                                new AlertFinding.Reason("one-country", share.country()),
+                                new AlertFinding.Reason("one-country-share", share.percent()))));
+    }
+
+    private SightingRepository withoutAlert(String party) {
+        SightingRepository rest = recent(party).with(CheckConcern.NONE, CheckConcern.OUTSIDE);
+        for (AlertFinding finding : standing(party).toList()) {
+            if (!finding.isOfPartner() && finding.destination().isEmpty()) {
+                rest = rest.withoutLot(lotOf(finding));
+            }
+        }
+        return rest;
+    }
+
+    /** The partner's diversions that are open or were decided by a person. */
+    private Stream<AlertFinding> standing(String party) {
+        return alertRepository.ofPartner(AlertKind.DIVERSION, party).stream()
+                .filter(alert -> !alert.decision().equals(Alert.ENDED))
+                .map(Alert::finding);
+    }
+
+    private SightingRepository recent(String party) {
+        return detectionQueries.sightingsSince(party, now - AlertFinding.PARTNER_PERIOD.toMillis());
+    }
+
+    private static SightingRepository.PartnerLot lotOf(AlertFinding finding) {
+        AlertFinding.Goods goods = finding.goods();
+        return new SightingRepository.PartnerLot(finding.partner(), goods.productId(), goods.lot(), goods.ref());
+    }
+
+    /** Holds what each {@link DiversionDetector} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final AlertRepository alertRepository;
+        private final DetectionQueries detectionQueries;
+        private final DestinationQueries.Factory destinationQueriesFactory;
+        private final TerritoryQueries territoryQueries;
+
+        @Inject
+        Factory(
+                AlertRepository alertRepository,
+                DetectionQueries detectionQueries,
+                DestinationQueries.Factory destinationQueriesFactory,
+                TerritoryQueries territoryQueries) {
+            this.alertRepository = alertRepository;
+            this.detectionQueries = detectionQueries;
+            this.destinationQueriesFactory = destinationQueriesFactory;
+            this.territoryQueries = territoryQueries;
+        }
+
+        DiversionDetector create(AlertThresholds thresholds, long now) {
+            return new DiversionDetector(
+                    alertRepository, detectionQueries, destinationQueriesFactory, territoryQueries, thresholds, now);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertRecorder;
+import com.jitrace.app.channel.alert.AlertStrength;
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.readmodel.ForeignReturnQueries;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+
+/** Tells a brand that a partner has taken back items which another sold. A photo of the label is enough for that, and it ends the buyer's warranty. */
+@ApplicationScoped
+class ForeignReturnAlertListener implements DomainEventListener {
+    private static final int STRONG_FROM_ITEMS = 20;
+
+    private final Databases databases;
+    private final ReadModelQueries readModelQueries;
+    private final AlertRecorder alertRecorder;
+    private final BrandGoodsQueries brandGoodsQueries;
+    private final DetectionQueries detectionQueries;
+    private final ForeignReturnQueries foreignReturnQueries;
+
+    @Inject
+    ForeignReturnAlertListener(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            AlertRecorder alertRecorder,
+            BrandGoodsQueries brandGoodsQueries,
+            DetectionQueries detectionQueries,
+            ForeignReturnQueries foreignReturnQueries) {
+        this.databases = databases;
+        this.readModelQueries = readModelQueries;
+        this.alertRecorder = alertRecorder;
+        this.brandGoodsQueries = brandGoodsQueries;
+        this.detectionQueries = detectionQueries;
+        this.foreignReturnQueries = foreignReturnQueries;
+    }
+
+    @Override
+    public String name() {
+        return "foreign-returns";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of("entry.return");
+    }
+
+    @Override
+    public Result handle(OrganisationId organisation, StoredEvent event) {
+        EntryCertified entry = event.as(EntryCertified.class);
+        return databases.inTransaction(organisation, () -> {
+            if (brandGoodsQueries.partnerName(entry.author()).isEmpty()) {
+                return Result.DONE;
+            } else if (readModelQueries.cursor().height() < entry.height()) {
+                // the read model is being rebuilt
+                return Result.TRY_LATER;
+            }
+            for (String ref : foreignReturnQueries.batches(entry.entry())) {
+                brandGoodsQueries
+                        .product(ref)
+                        .ifPresent(product -> alertRecorder.raise(finding(entry.author(), product, ref)));
+            }
+            return Result.DONE;
+        });
+    }
+
+    private AlertFinding finding(String party, String product, String ref) {
+        List<DetectionQueries.ReturnedItems> all = detectionQueries.foreignReturns(party, ref);
+        int items = Pieces.of(
+                        all.stream().map(DetectionQueries.ReturnedItems::items).toList())
+                .count();
+        int returns = (int) all.stream()
+                .map(DetectionQueries.ReturnedItems::leaf)
+                .distinct()
+                .count();
+        List<String> places = all.stream()
+                .map(DetectionQueries.ReturnedItems::place)
+                .filter(AreaHierarchy::known)
+                .distinct()
+                .toList();
+        return new AlertFinding(
+                AlertKind.FOREIGN_RETURN,
+                party + " " + ref,
+                items >= STRONG_FROM_ITEMS ? AlertStrength.STRONG : AlertStrength.MEDIUM,
+                party,
+                new AlertFinding.Goods(product, "", ref, -1),
+                new AlertFinding.Extent(items, returns, places),
+                List.of());
+    }
+}

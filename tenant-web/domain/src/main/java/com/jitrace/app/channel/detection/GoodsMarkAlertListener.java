@@ -1,0 +1,123 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertRecorder;
+import com.jitrace.app.consumer.scananalysis.AlertThresholdRepository;
+import com.jitrace.app.consumer.scananalysis.CheckConcern;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.goods.mark.GoodsMarked;
+import com.jitrace.app.governance.territory.TerritoryBackdated;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Judges earlier checks again when the brand has marked goods or corrected a territory: stolen goods abroad are no diversion by their receiver, and a tester is no copy. */
+@ApplicationScoped
+class GoodsMarkAlertListener implements DomainEventListener {
+    private final Databases databases;
+    private final AlertRecorder alertRecorder;
+    private final DetectionQueries detectionQueries;
+    private final DiversionDetector.Factory diversionsFactory;
+    private final LostGoodsDetector lostGoodsDetector;
+    private final AlertThresholdRepository alertThresholdRepository;
+    private final SightingRepository.Factory sightingRepositoryFactory;
+
+    @Inject
+    GoodsMarkAlertListener(
+            Databases databases,
+            AlertRecorder alertRecorder,
+            DetectionQueries detectionQueries,
+            DiversionDetector.Factory diversionsFactory,
+            LostGoodsDetector lostGoodsDetector,
+            AlertThresholdRepository alertThresholdRepository,
+            SightingRepository.Factory sightingRepositoryFactory) {
+        this.databases = databases;
+        this.alertRecorder = alertRecorder;
+        this.detectionQueries = detectionQueries;
+        this.diversionsFactory = diversionsFactory;
+        this.lostGoodsDetector = lostGoodsDetector;
+        this.alertThresholdRepository = alertThresholdRepository;
+        this.sightingRepositoryFactory = sightingRepositoryFactory;
+    }
+
+    @Override
+    public String name() {
+        return "marked-goods";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(GoodsMarked.TYPE, TerritoryBackdated.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId organisation, StoredEvent event) {
+        return databases.inTransaction(organisation, () -> {
+            if (event.type().equals(TerritoryBackdated.TYPE)) {
+                excuse(
+                        diversionsFactory.create(alertThresholdRepository.find(), event.happenedAt()),
+                        event.as(TerritoryBackdated.class));
+                return Result.DONE;
+            }
+            SightingRepository lost = detectionQueries.sightingsOfLostGoods().with(CheckConcern.OUTSIDE);
+            SightingRepository testers = sightingRepositoryFactory.ofTesters().with(CheckConcern.OUTSIDE);
+            List<SightingRepository.PartnerLot> lots =
+                    Stream.concat(lost.lots().stream(), testers.lots().stream()).toList();
+            lost.changeTo(CheckConcern.LOST);
+            testers.delete();
+            judgeAgain(diversionsFactory.create(alertThresholdRepository.find(), event.happenedAt()), lots);
+
+            alertRecorder.replace(AlertKind.LOST_GOODS_CHECKED, lostGoodsDetector.checked());
+            alertRecorder.replace(AlertKind.LOST_GOODS_RECORDED, lostGoodsDetector.recorded());
+            detectionQueries
+                    .openAlertsOfTesters()
+                    .forEach(alert -> alertRecorder.end(
+                            alert.finding().kind(), alert.finding().subject()));
+            return Result.DONE;
+        });
+    }
+
+    private void excuse(DiversionDetector diversions, TerritoryBackdated territory) {
+        SightingRepository outside = detectionQueries
+                .sightingsSince(territory.party(), territory.from())
+                .with(CheckConcern.OUTSIDE);
+        SightingRepository fitting = outside.inAreas(outside.places(Integer.MAX_VALUE).stream()
+                .filter(place -> AreaHierarchy.overlap(territory.areas(), place))
+                .toList());
+        List<SightingRepository.PartnerLot> lots = fitting.lots();
+        fitting.abroad().delete();
+        fitting.changeTo(CheckConcern.NONE);
+        judgeAgain(diversions, lots);
+    }
+
+    private void judgeAgain(DiversionDetector diversions, List<SightingRepository.PartnerLot> lots) {
+
+        List<String> subjects = lots.stream()
+                .flatMap(lot -> Stream.of(lot.holder(), SightingFindingFactory.subject(lot)))
+                .toList();
+        Set<String> holders =
+                lots.stream().map(SightingRepository.PartnerLot::holder).collect(Collectors.toSet());
+        List<Alert> concerned = detectionQueries.openDiversions().stream()
+                .filter(alert -> alert.finding().destination().isPresent()
+                        ? holders.contains(alert.finding().partner())
+                        : subjects.contains(alert.finding().subject()))
+                .toList();
+        for (Alert alert : concerned) {
+            diversions
+                    .again(alert.finding())
+                    .ifPresentOrElse(
+                            finding -> alertRecorder.raise(finding),
+                            () -> alertRecorder.end(
+                                    AlertKind.DIVERSION, alert.finding().subject()));
+        }
+    }
+}

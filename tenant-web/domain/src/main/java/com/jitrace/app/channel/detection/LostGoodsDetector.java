@@ -1,0 +1,101 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertStrength;
+import com.jitrace.app.consumer.scananalysis.CheckConcern;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.goods.mark.MarkedGoods;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds lost and stolen goods that have turned up, in the caller's transaction on the brand's database. The subject is the id of their mark. */
+@Dependent
+class LostGoodsDetector {
+
+    private final BrandGoodsQueries brandGoodsQueries;
+    private final DetectionQueries detectionQueries;
+    private final GoodsMarkRepository goodsMarkRepository;
+
+    @Inject
+    LostGoodsDetector(
+            BrandGoodsQueries brandGoodsQueries,
+            DetectionQueries detectionQueries,
+            GoodsMarkRepository goodsMarkRepository) {
+        this.brandGoodsQueries = brandGoodsQueries;
+        this.detectionQueries = detectionQueries;
+        this.goodsMarkRepository = goodsMarkRepository;
+    }
+
+    /** They name no partner, because the one that expected the goods is not to blame. */
+    List<AlertFinding> checked() {
+        List<AlertFinding> findings = new ArrayList<>();
+        for (MarkedGoods loss : goodsMarkRepository.losses()) {
+            SightingRepository sightings =
+                    detectionQueries.sightingsOfMarkedGoods(loss.id()).with(CheckConcern.LOST);
+            SightingRepository.Sum sum = sightings.sum();
+            if (sum.items() > 0) {
+                findings.add(SightingFindingFactory.backedBy(
+                        sightings,
+                        finding(
+                                AlertKind.LOST_GOODS_CHECKED,
+                                loss,
+                                "",
+                                sum.productId(),
+                                SightingFindingFactory.extent(sightings))));
+            }
+        }
+        return findings;
+    }
+
+    List<AlertFinding> recorded() {
+        List<AlertFinding> findings = new ArrayList<>();
+
+        for (MarkedGoods loss : goodsMarkRepository.losses()) {
+            List<DetectionQueries.HandledItems> steps = detectionQueries.handledLostItems(loss.id());
+            if (!steps.isEmpty()) {
+                Pieces items = Pieces.of(steps.stream()
+                        .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.firstIndex(), step.lastIndex())))
+                        .toList());
+                List<String> places = steps.stream()
+                        .map(DetectionQueries.HandledItems::places)
+                        .filter(AreaHierarchy::known)
+                        .distinct()
+                        .toList();
+                findings.add(finding(
+                        AlertKind.LOST_GOODS_RECORDED,
+                        loss,
+                        brandGoodsQueries.partner(steps.getFirst().holder()),
+                        items.refs().size() == 1
+                                ? brandGoodsQueries
+                                        .product(steps.getFirst().ref())
+                                        .orElse("")
+                                : "",
+                        new AlertFinding.Extent(items.count(), 1, places)));
+            }
+        }
+        return findings;
+    }
+
+    private static AlertFinding finding(
+            AlertKind kind, MarkedGoods loss, String partner, String product, AlertFinding.Extent extent) {
+        return new AlertFinding(
+                kind,
+                String.valueOf(loss.id()),
+                AlertStrength.STRONG,
+                partner,
+                new AlertFinding.Goods(product, "", "", -1),
+                extent,
+                List.of(
+                        new AlertFinding.Reason(
+                                loss.mark() == GoodsMark.STOLEN ? "marked-stolen" : "marked-lost", loss.title()),
+                        new AlertFinding.Reason("marked-items", loss.items())));
+    }
+}

@@ -1,0 +1,90 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertRecorder;
+import com.jitrace.app.channel.alert.AlertStrength;
+import com.jitrace.app.goods.arrival.DeliveriesConfirmed;
+import com.jitrace.app.goods.delivery.DeliveryReportChanged;
+import com.jitrace.app.goods.delivery.DeliveryReportReceived;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/** Keeps the alerts about goods that did not arrive, or are late, equal to the record: they begin and end with their cause. */
+@ApplicationScoped
+public class ShipmentAlertListener implements DomainEventListener {
+
+    private static final Duration MEDIUM_WHEN_LATE_BY = Duration.ofDays(7);
+
+    private final Databases databases;
+    private final AlertRecorder alertRecorder;
+    private final Clock clock;
+    private final DetectionQueries detectionQueries;
+    private final LostGoodsDetector lostGoodsDetector;
+
+    @Inject
+    ShipmentAlertListener(
+            Databases databases,
+            AlertRecorder alertRecorder,
+            Clock clock,
+            DetectionQueries detectionQueries,
+            LostGoodsDetector lostGoodsDetector) {
+        this.databases = databases;
+        this.alertRecorder = alertRecorder;
+        this.clock = clock;
+        this.detectionQueries = detectionQueries;
+        this.lostGoodsDetector = lostGoodsDetector;
+    }
+
+    @Override
+    public String name() {
+        return "missing-goods";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(DeliveryReportReceived.TYPE, DeliveryReportChanged.TYPE, DeliveriesConfirmed.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId organisation, StoredEvent event) {
+        review(organisation);
+        return Result.DONE;
+    }
+
+    /** Call it regularly too, because no event says that time has passed. */
+    public void review(OrganisationId brand) {
+        databases.inTransaction(brand, () -> {
+            alertRecorder.replace(AlertKind.NOT_ARRIVED, detectionQueries.missingDeliveries());
+            alertRecorder.replace(AlertKind.LATE_SHIPMENT, late());
+            alertRecorder.replace(AlertKind.LOST_GOODS_RECORDED, lostGoodsDetector.recorded());
+            alertRecorder.endFaded();
+            return true;
+        });
+    }
+
+    /** One finding for each partner, about what fell due since a person last decided one. Goods that are reported missing have their own alert. */
+    private List<AlertFinding> late() {
+        long now = clock.millis();
+        return detectionQueries.lateGoods(now).stream()
+                .map(late -> new AlertFinding(
+                        AlertKind.LATE_SHIPMENT,
+                        late.addressee() + " " + late.decidedAt(),
+                        now - late.due() >= MEDIUM_WHEN_LATE_BY.toMillis() ? AlertStrength.MEDIUM : AlertStrength.WEAK,
+                        late.addressee(),
+                        new AlertFinding.Goods(late.productId(), "", late.ref(), -1),
+                        new AlertFinding.Extent(late.items(), 1, List.of()),
+                        List.of(new AlertFinding.Reason(
+                                "days-under-way",
+                                Duration.ofMillis(now - late.since()).toDays()))))
+                .toList();
+    }
+}

@@ -1,0 +1,155 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertRecorder;
+import com.jitrace.app.channel.alert.AlertStrength;
+import com.jitrace.app.consumer.scananalysis.AlertThresholdRepository;
+import com.jitrace.app.consumer.scananalysis.CheckConcern;
+import com.jitrace.app.consumer.scananalysis.GoodsSighted;
+import com.jitrace.app.consumer.scananalysis.SightingConfirmed;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
+import com.jitrace.app.goods.arrival.ArrivalQueries;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Raises alerts about groups of goods that consumers check: a partner's lots or sales, a loss, or the codes of a batch. */
+@ApplicationScoped
+class SightingAlertListener implements DomainEventListener {
+    /** Printers and lines scan a few codes for a test. */
+    private static final int UNRELEASED_FROM_ITEMS = 3;
+
+    private static final int SPREAD_FROM_REGIONS = 2;
+
+    private final Databases databases;
+    private final AlertRecorder alertRecorder;
+    private final DetectionQueries detectionQueries;
+    private final DiversionDetector.Factory diversionsFactory;
+    private final LostGoodsDetector lostGoodsDetector;
+    private final AlertThresholdRepository alertThresholdRepository;
+    private final ArrivalQueries.Factory arrivalQueriesFactory;
+
+    @Inject
+    SightingAlertListener(
+            Databases databases,
+            AlertRecorder alertRecorder,
+            DetectionQueries detectionQueries,
+            DiversionDetector.Factory diversionsFactory,
+            LostGoodsDetector lostGoodsDetector,
+            AlertThresholdRepository alertThresholdRepository,
+            ArrivalQueries.Factory arrivalQueriesFactory) {
+        this.databases = databases;
+        this.alertRecorder = alertRecorder;
+        this.detectionQueries = detectionQueries;
+        this.diversionsFactory = diversionsFactory;
+        this.lostGoodsDetector = lostGoodsDetector;
+        this.alertThresholdRepository = alertThresholdRepository;
+        this.arrivalQueriesFactory = arrivalQueriesFactory;
+    }
+
+    @Override
+    public String name() {
+        return "sighted-goods";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(GoodsSighted.TYPE, GoodsSighted.OF_SOLD_TYPE, SightingConfirmed.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId organisation, StoredEvent event) {
+        GoodsSighted sighted = event.type().equals(SightingConfirmed.TYPE)
+                ? event.as(SightingConfirmed.class).sighting()
+                : event.as(GoodsSighted.class);
+        return databases.inTransaction(organisation, () -> {
+            // first, so that the items of this alert do not count as scattered too
+            if (sighted.concern().equals(CheckConcern.OUTSIDE.name())) {
+                diversionsFactory
+                        .create(alertThresholdRepository.find(), event.happenedAt())
+                        .ofDestination(sighted)
+                        .ifPresent(finding -> alertRecorder.raise(finding));
+            }
+            findings(sighted, event.happenedAt())
+                    .filter(finding -> finding.extent().items() > 0)
+                    .forEach(finding -> alertRecorder.raise(finding));
+            return Result.DONE;
+        });
+    }
+
+    private Stream<AlertFinding> findings(GoodsSighted sighted, long now) {
+        CheckConcern concern = CheckConcern.valueOf(sighted.concern());
+        SightingRepository.PartnerLot lot = SightingRepository.PartnerLot.of(sighted);
+        SightingRepository ofLot = detectionQueries.sightingsOf(lot).with(concern);
+        SightingRepository ofBatch =
+                detectionQueries.sightingsOfBatch(sighted.batch()).with(concern);
+        return switch (concern) {
+            case NONE -> Stream.empty();
+            case OUTSIDE -> diversionsFactory.create(alertThresholdRepository.find(), now).afterCheckOf(lot).stream();
+            case SOLD ->
+                diversionsFactory.create(alertThresholdRepository.find(), now).ofSales(sighted.holder()).stream();
+            case LOST -> lostGoodsDetector.checked().stream();
+            case MISSING ->
+                Stream.of(SightingFindingFactory.backedBy(
+                        ofLot,
+                        SightingFindingFactory.ofLot(
+                                AlertKind.MISSING_GOODS_CHECKED,
+                                lot,
+                                AlertStrength.STRONG,
+                                SightingFindingFactory.extent(ofLot),
+                                List.of())));
+            case ENDED_PARTNER -> Stream.of(SightingFindingFactory.backedBy(ofLot, ofEndedPartner(lot, ofLot)));
+            case CANCELLED ->
+                Stream.of(SightingFindingFactory.extent(ofBatch))
+                        .map(extent -> ofBatch(
+                                AlertKind.CANCELLED_GOODS_CHECKED, sighted, ofBatch, extent, extent.items() == 1));
+            case NOT_RELEASED ->
+                Stream.of(SightingFindingFactory.extent(ofBatch))
+                        .filter(extent -> extent.items() >= UNRELEASED_FROM_ITEMS)
+                        .map(extent -> ofBatch(
+                                AlertKind.UNRELEASED_GOODS_CHECKED,
+                                sighted,
+                                ofBatch,
+                                extent,
+                                extent.regions().size() < SPREAD_FROM_REGIONS));
+        };
+    }
+
+    /** A silent partner has probably sold the goods long ago. */
+    private AlertFinding ofEndedPartner(SightingRepository.PartnerLot lot, SightingRepository sightings) {
+        AlertFinding.Extent extent = SightingFindingFactory.extent(sightings);
+        boolean silent =
+                !arrivalQueriesFactory.silentAmong(List.of(lot.holder())).isEmpty();
+        return SightingFindingFactory.ofLot(
+                AlertKind.ENDED_PARTNER,
+                lot,
+                silent ? AlertStrength.WEAK : SightingFindingFactory.byVoices(sightings),
+                extent,
+                silent ? List.of(new AlertFinding.Reason("silent-partner", "")) : List.of());
+    }
+
+    private static AlertFinding ofBatch(
+            AlertKind kind,
+            GoodsSighted sighted,
+            SightingRepository sightings,
+            AlertFinding.Extent extent,
+            boolean weak) {
+        return SightingFindingFactory.backedBy(
+                sightings,
+                new AlertFinding(
+                        kind,
+                        sighted.batch(),
+                        weak ? AlertStrength.WEAK : SightingFindingFactory.byVoices(sightings),
+                        "",
+                        new AlertFinding.Goods(sighted.product(), "", sighted.batch(), -1),
+                        extent,
+                        List.of()));
+    }
+}

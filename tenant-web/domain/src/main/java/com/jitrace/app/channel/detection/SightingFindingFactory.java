@@ -1,0 +1,48 @@
+package com.jitrace.app.channel.detection;
+
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertStrength;
+import com.jitrace.app.consumer.scananalysis.SightingRepository;
+import java.util.List;
+
+/** Makes findings of sightings. */
+final class SightingFindingFactory {
+    private static final int STRONG_FROM_VOICES = 20;
+
+    private SightingFindingFactory() {}
+
+    static AlertFinding.Extent extent(SightingRepository sightings) {
+        SightingRepository.Sum sum = sightings.sum();
+        return new AlertFinding.Extent(sum.items(), sum.times(), sightings.places(AlertFinding.PLACES_MAX));
+    }
+
+    static AlertStrength byVoices(SightingRepository sightings) {
+        return sightings.voices() >= STRONG_FROM_VOICES ? AlertStrength.STRONG : AlertStrength.MEDIUM;
+    }
+
+    /** The finding as far as the sources of these sightings back it. */
+    static AlertFinding backedBy(SightingRepository sightings, AlertFinding finding) {
+        return sightings.areOfOneSource() ? finding.uncorroborated() : finding;
+    }
+
+    static String subject(SightingRepository.PartnerLot lot) {
+        return String.join(" ", lot.holder(), lot.productId(), lot.ref(), lot.lot());
+    }
+
+    static AlertFinding ofLot(
+            AlertKind kind,
+            SightingRepository.PartnerLot lot,
+            AlertStrength strength,
+            AlertFinding.Extent extent,
+            List<AlertFinding.Reason> reasons) {
+        return new AlertFinding(
+                kind,
+                subject(lot),
+                strength,
+                lot.holder(),
+                new AlertFinding.Goods(lot.productId(), lot.lot(), lot.ref(), -1),
+                extent,
+                reasons);
+    }
+}

@@ -1,0 +1,106 @@
+package com.jitrace.app.channel.flow;
+
+import com.jitrace.app.consumer.scananalysis.ItemCheckRepository;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+
+/** Reads where the signed-in brand's goods are checked. The sums are in the brand's own database, so no partner can reach them. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
+public class ChannelViewService {
+
+    /** A product or partner that has checks. */
+    public record Subject(String id, String name) {}
+
+    /** What a filter can be set to. */
+    public record Choices(List<Subject> products, List<Subject> partners, List<String> places) {}
+
+    private final Databases databases;
+    private final CurrentUser user;
+    private final Clock clock;
+    private final ChannelGoodsQueries channelGoodsQueries;
+    private final ChannelQueries.Factory channelQueriesFactory;
+    private final ItemCheckRepository itemCheckRepository;
+
+    @Inject
+    ChannelViewService(
+            Databases databases,
+            CurrentUser user,
+            Clock clock,
+            ChannelGoodsQueries channelGoodsQueries,
+            ChannelQueries.Factory channelQueriesFactory,
+            ItemCheckRepository itemCheckRepository) {
+        this.databases = databases;
+        this.user = user;
+        this.clock = clock;
+        this.channelGoodsQueries = channelGoodsQueries;
+        this.channelQueriesFactory = channelQueriesFactory;
+        this.itemCheckRepository = itemCheckRepository;
+    }
+
+    /** The place with the most checks first. */
+    public List<PlaceSum> places(ChannelFilter filter) {
+        return read(filter, ChannelQueries::places);
+    }
+
+    /** The same for the checks whose city is known. */
+    public List<PlaceSum> cities(ChannelFilter filter) {
+        return read(filter, ChannelQueries::cities);
+    }
+
+    /** Like {@link #flows}, with a city at each end where it is known. */
+    public List<GoodsFlow> cityFlows(ChannelFilter filter) {
+        return read(filter, ChannelQueries::cityFlows);
+    }
+
+    /** Between regions, the flow with the most items first. */
+    public List<GoodsFlow> flows(ChannelFilter filter) {
+        return read(filter, ChannelQueries::flows);
+    }
+
+    /** The partners that are suspected of diversion, the one with most items outside its territory first. */
+    public List<PartnerRank> partners(ChannelFilter filter) {
+        return read(filter, ChannelQueries::partners);
+    }
+
+    /** The first so many of {@link #partners}, which takes less time. */
+    public List<PartnerRank> leaders(ChannelFilter filter, int rowsMax) {
+        return read(filter, queries -> queries.leaders(rowsMax));
+    }
+
+    /** Each day of the period, the oldest first. */
+    public List<DaySum> days(ChannelFilter filter) {
+        return read(filter, ChannelQueries::days);
+    }
+
+    /** An item that was checked at several places counts once. */
+    public OutsideItems outside(ChannelFilter filter) {
+        return read(filter, ChannelQueries::allOutside);
+    }
+
+    /** The filter's own product and partner come first, so that they are among a long list's choices. */
+    public Choices choices(ChannelFilter filter) {
+        return databases.inTransaction(
+                user.required().organisation(),
+                () -> new Choices(
+                        channelGoodsQueries.checkedProducts(filter.product()),
+                        channelGoodsQueries.sightedPartners(filter.partner()),
+                        itemCheckRepository.places().stream()
+                                .filter(place -> !place.isEmpty())
+                                .toList()));
+    }
+
+    private <T> T read(ChannelFilter filter, Function<ChannelQueries, T> query) {
+        long today = Duration.ofMillis(clock.millis()).toDays();
+        return databases.inTransaction(
+                user.required().organisation(), () -> query.apply(channelQueriesFactory.untilToday(filter, today)));
+    }
+}

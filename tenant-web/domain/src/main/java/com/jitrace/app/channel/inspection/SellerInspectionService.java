@@ -1,0 +1,195 @@
+package com.jitrace.app.channel.inspection;
+
+import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertRecorder;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.alert.AlertStrength;
+import com.jitrace.app.channel.casefacts.ItemLine;
+import com.jitrace.app.channel.casefacts.VisitedItemQueries;
+import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.casework.CaseLogRepository;
+import com.jitrace.app.channel.casework.CaseStep;
+import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.consumer.verification.ProvableVerdict;
+import com.jitrace.app.consumer.verification.VerdictService;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.HiddenCodeLink;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Looks up codes for a person of the brand without counting a check, and keeps a visit as a case. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class SellerInspectionService {
+    private static final int QUOTED_CODES_MAX = 10;
+    private static final int QUOTED_CHARACTERS_MAX = 120;
+
+    public sealed interface Outcome {}
+
+    public record Opened(long alert) implements Outcome {}
+
+    /** @param key of the text that says what to correct */
+    public record NotOpened(String key) implements Outcome {}
+
+    private final UnitOfWork unitOfWork;
+    private final VerdictService verdictService;
+    private final CodeLookup codeLookup;
+    private final AlertRecorder alertRecorder;
+    private final AlertRepository alertRepository;
+    private final VisitedItemQueries visitedItemQueries;
+    private final CaseLogRepository caseLogRepository;
+
+    @Inject
+    SellerInspectionService(
+            UnitOfWork unitOfWork,
+            VerdictService verdictService,
+            CodeLookup codeLookup,
+            AlertRecorder alertRecorder,
+            AlertRepository alertRepository,
+            VisitedItemQueries visitedItemQueries,
+            CaseLogRepository caseLogRepository) {
+        this.unitOfWork = unitOfWork;
+        this.verdictService = verdictService;
+        this.codeLookup = codeLookup;
+        this.alertRecorder = alertRecorder;
+        this.alertRepository = alertRepository;
+        this.visitedItemQueries = visitedItemQueries;
+        this.caseLogRepository = caseLogRepository;
+    }
+
+    /**
+     * @param place a region or country, or ""
+     * @param city or ""
+     */
+    public ShelfItem lookUp(String scanned, String place, String city) {
+        return codeLookup
+                .read(unitOfWork.user().organisation(), scanned)
+                .filter(code -> isIssued(code, HiddenCodeLink.read(scanned)))
+                .map(code -> known(scanned, verdictService.look(code.value()), SellerVisit.area(place, city)))
+                .orElseGet(() -> new ShelfItem(
+                        HiddenCodeLink.withoutHiddenCode(scanned),
+                        CodeLookup.isHiddenCodeAlone(scanned) ? ShelfItem.Sign.HIDDEN_CODE : ShelfItem.Sign.NOT_ISSUED,
+                        "",
+                        Optional.empty(),
+                        Optional.empty()));
+    }
+
+    /** A cap that was made from a photo of the outer label has the right code and a wrong hidden one. */
+    private boolean isIssued(Code code, Optional<HiddenCodeLink> cap) {
+        return unitOfWork.inTransaction(() -> codeLookup
+                .locate(unitOfWork.user().organisation(), code)
+                .filter(item -> cap.map(link ->
+                                codeLookup.isHiddenCode(item, link.hiddenCode().reveal()))
+                        .orElse(true))
+                .isPresent());
+    }
+
+    private ShelfItem known(String scanned, ProvableVerdict answer, String place) {
+        CheckedItem item = answer.checked()
+                .orElseThrow(() -> new IllegalStateException(
+                        "an issued code got the verdict " + answer.verdict().state()));
+        return new ShelfItem(
+                scanned,
+                ShelfItem.sign(answer.verdict(), item, place),
+                answer.verdict().product().map(ProductData::name).orElse(""),
+                Optional.of(item),
+                Optional.of(unitOfWork.inTransaction(() -> visitedItemQueries.line(item))));
+    }
+
+    /** Opens a case, and gives it to the signed-in person. */
+    public Outcome record(SellerVisit visit) {
+        Optional<String> fault = visit.fault();
+        if (fault.isPresent()) {
+            return new NotOpened(fault.get());
+        }
+        // a link and its typed code are one item
+        Map<Object, ShelfItem> shelf = new LinkedHashMap<>();
+        for (String code : visit.codes()) {
+            ShelfItem one = lookUp(code, visit.place(), visit.city());
+            shelf.putIfAbsent(one.line().<Object>map(ItemLine::items).orElse(code), one);
+        }
+        AlertFinding finding = finding(visit, List.copyOf(shelf.values()));
+        return new Opened(unitOfWork.inTransaction(() -> {
+            long id = alertRecorder.raise(finding).orElseThrow().id();
+            alertRepository.assign(id, unitOfWork.user().accountId(), unitOfWork.now());
+            visitedItemQueries.add(id, items(shelf.values().stream()));
+            items(shelf.values().stream().filter(one -> visit.bought() || one.isSuspect()))
+                    .forEach(item -> alertRepository.addCode(id, item.ref(), item.index()));
+            if (!visit.words().isEmpty()) {
+                caseLogRepository.add(
+                        id,
+                        new CaseEntry(
+                                CaseStep.NOTE, unitOfWork.user().displayName(), "", visit.words(), unitOfWork.now()));
+            }
+            return id;
+        }));
+    }
+
+    /** It names the partner that had the most of the suspect items, or else of all. */
+    private AlertFinding finding(SellerVisit visit, List<ShelfItem> shelf) {
+        boolean suspect = shelf.stream().anyMatch(ShelfItem::isSuspect);
+        String partner = items(shelf.stream().filter(one -> one.isSuspect() == suspect)).stream()
+                .map(CheckedItem::way)
+                .filter(way -> way.withPartner() && !way.isGone())
+                .collect(Collectors.groupingBy(ItemWay::holder, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse("");
+        List<String> products = items(shelf.stream()).stream()
+                .map(CheckedItem::productId)
+                .distinct()
+                .toList();
+        return new AlertFinding(
+                visit.bought() ? AlertKind.TEST_PURCHASE : AlertKind.SHOP_VISIT,
+                unitOfWork.newId() + " " + visit.seller(),
+                suspect || visit.bought() ? AlertStrength.MEDIUM : AlertStrength.WEAK,
+                partner,
+                products.size() == 1
+                        ? new AlertFinding.Goods(products.getFirst(), "", "", -1)
+                        : AlertFinding.Goods.MIXED,
+                new AlertFinding.Extent(shelf.size(), 1, visit.place().isEmpty() ? List.of() : List.of(visit.area())),
+                reasons(visit, shelf));
+    }
+
+    private List<AlertFinding.Reason> reasons(SellerVisit visit, List<ShelfItem> shelf) {
+        // a known city is named as the alert's place, in the reader's language
+        String city = AdministrativeDivisions.known(visit.area()) ? "" : visit.city();
+        List<AlertFinding.Reason> reasons = new ArrayList<>(List.of(
+                new AlertFinding.Reason("seller", visit.seller() + (city.isEmpty() ? "" : ", " + city)),
+                new AlertFinding.Reason("visited-by", unitOfWork.user().displayName())));
+        shelf.stream()
+                .collect(Collectors.groupingBy(ShelfItem::sign, TreeMap::new, Collectors.counting()))
+                .forEach((sign, count) -> reasons.add(new AlertFinding.Reason(
+                        "shelf-" + sign.name().toLowerCase(Locale.ROOT).replace('_', '-'), count)));
+        shelf.stream()
+                .filter(one -> one.sign() == ShelfItem.Sign.NOT_ISSUED)
+                .limit(QUOTED_CODES_MAX)
+                .map(ShelfItem::scanned)
+                .forEach(text -> reasons.add(new AlertFinding.Reason(
+                        "unknown-label", text.substring(0, Math.min(text.length(), QUOTED_CHARACTERS_MAX)))));
+        return reasons;
+    }
+
+    private static List<CheckedItem> items(Stream<ShelfItem> some) {
+        return some.flatMap(one -> one.item().stream()).toList();
+    }
+}

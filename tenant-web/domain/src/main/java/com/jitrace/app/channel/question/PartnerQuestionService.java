@@ -1,0 +1,139 @@
+package com.jitrace.app.channel.question;
+
+import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.channel.alert.AlertKind;
+import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.channel.casefacts.CaseFactQueries;
+import com.jitrace.app.channel.casefacts.CaseItems;
+import com.jitrace.app.channel.casefacts.ItemLine;
+import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.casework.CaseLogRepository;
+import com.jitrace.app.channel.casework.CaseStep;
+import com.jitrace.app.channel.casework.CaseStepResult;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.partner.PartnershipService;
+import com.jitrace.app.organisation.partner.PartnershipState;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Lets a brand ask the partner that an alert names, one question at a time. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class PartnerQuestionService {
+    /** Most lines of items that go with a question. */
+    public static final int LINES_MAX = 200;
+
+    private final UnitOfWork unitOfWork;
+    private final OrganisationDirectory organisationDirectory;
+    private final AccountService accountService;
+    private final EventPublisher eventPublisher;
+    private final PartnershipService partnershipService;
+    private final AlertRepository alertRepository;
+    private final CaseFactQueries.Factory caseFactQueriesFactory;
+    private final CaseLogRepository caseLogRepository;
+    private final CaseQuestionRepository caseQuestionRepository;
+
+    @Inject
+    PartnerQuestionService(
+            UnitOfWork unitOfWork,
+            OrganisationDirectory organisationDirectory,
+            AccountService accountService,
+            EventPublisher eventPublisher,
+            PartnershipService partnershipService,
+            AlertRepository alertRepository,
+            CaseFactQueries.Factory caseFactQueriesFactory,
+            CaseLogRepository caseLogRepository,
+            CaseQuestionRepository caseQuestionRepository) {
+        this.partnershipService = partnershipService;
+        this.unitOfWork = unitOfWork;
+        this.organisationDirectory = organisationDirectory;
+        this.accountService = accountService;
+        this.eventPublisher = eventPublisher;
+        this.alertRepository = alertRepository;
+        this.caseFactQueriesFactory = caseFactQueriesFactory;
+        this.caseLogRepository = caseLogRepository;
+        this.caseQuestionRepository = caseQuestionRepository;
+    }
+
+    /** @param withItems whether the partner also gets the product, the lot, and the items with their units, days of shipment and places */
+    public CaseStepResult ask(long id, String words, boolean withItems) {
+        Optional<Alert> known = unitOfWork.inTransaction(() -> alertRepository.find(id));
+        if (known.isEmpty()) {
+            return CaseStepResult.NOT_FOUND;
+        } else if (!canAnswer(known.get())) {
+            return CaseStepResult.NOBODY_TO_ASK;
+        } else if (!CaseEntry.areWords(words)) {
+            return CaseStepResult.WORDS;
+        }
+        SignedIn who = unitOfWork.user();
+        String party = known.get().finding().partner();
+        return unitOfWork.inTransaction(() -> caseLogRepository.step(id, alert -> {
+            if (!alert.finding().partner().equals(party)) {
+                return CaseStepResult.NOBODY_TO_ASK;
+            } else if (caseQuestionRepository.hasUnanswered(id)) {
+                return CaseStepResult.QUESTION_PENDING;
+            }
+            BrandQuestion question = new BrandQuestion(
+                    unitOfWork.newId(),
+                    party,
+                    who.organisationName(),
+                    withItems ? goods(alert) : BrandQuestion.AskedGoods.NONE,
+                    words.strip(),
+                    unitOfWork.now(),
+                    "",
+                    0);
+            alertRepository.namePartner(id);
+            caseQuestionRepository.add(question, id, who.accountId());
+            caseLogRepository.add(
+                    id,
+                    new CaseEntry(CaseStep.ASKED, who.displayName(), partnerName(alert), words, question.askedAt()));
+            eventPublisher.publish(new PartnerAsked(question.id(), id));
+            return CaseStepResult.DONE;
+        }));
+    }
+
+    /** Asking takes a case up, so it reaches a partner that the alert withholds too. */
+    private static String partnerName(Alert alert) {
+        return alert.withholdsPartner() ? alert.withheldName() : alert.partnerName();
+    }
+
+    private boolean canAnswer(Alert alert) {
+        return !partnerName(alert).isEmpty()
+                && organisationDirectory
+                        .partyById(alert.finding().partner())
+                        .filter(party -> partnershipService.state(party) != PartnershipState.OFFERED)
+                        .map(Party::organisation)
+                        .filter(partner -> !organisationDirectory.hasEnded(partner)
+                                && !accountService
+                                        .having(partner, QuestionCopyListener.ANSWERING)
+                                        .isEmpty())
+                        .isPresent();
+    }
+
+    /** Names no sender or holder. Units and shipments of items that the partner only scanned would tell it of another's deliveries. */
+    private BrandQuestion.AskedGoods goods(Alert alert) {
+        CaseItems items = caseFactQueriesFactory.create(alert, unitOfWork.now()).items();
+        boolean scanned = Set.of(AlertKind.REFUSED_ATTEMPT, AlertKind.FOREIGN_RETURN)
+                .contains(alert.finding().kind());
+        List<ItemLine> lines = items.lines().stream()
+                .filter(line -> scanned || line.holder().isEmpty())
+                .map(line ->
+                        scanned ? new ItemLine(line.items(), "", "", ItemLine.Shipment.NONE, line.places(), "") : line)
+                .toList();
+        return new BrandQuestion.AskedGoods(
+                alert.productName(),
+                alert.finding().goods().lot(),
+                lines.stream().mapToInt(ItemLine::count).sum(),
+                lines.stream().limit(LINES_MAX).toList());
+    }
+}

@@ -1,0 +1,117 @@
+package com.jitrace.app.channel.question;
+
+import com.jitrace.app.channel.casework.CaseEntry;
+import com.jitrace.app.channel.casework.CaseLogRepository;
+import com.jitrace.app.channel.casework.CaseStep;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.notification.NewNotification;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Copies a question to the partner's database and its answer to the brand's, and notifies the people there. An organisation that has ended gets nothing. */
+@ApplicationScoped
+class QuestionCopyListener implements DomainEventListener {
+    static final Set<Role> ANSWERING = Set.of(Role.DISTRIBUTOR, Role.SUPPLIER);
+
+    private final Databases databases;
+    private final OrganisationDirectory organisationDirectory;
+    private final NotificationCreator notificationCreator;
+    private final CaseLogRepository caseLogRepository;
+    private final CaseQuestionRepository caseQuestionRepository;
+
+    @Inject
+    QuestionCopyListener(
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            NotificationCreator notificationCreator,
+            CaseLogRepository caseLogRepository,
+            CaseQuestionRepository caseQuestionRepository) {
+        this.databases = databases;
+        this.organisationDirectory = organisationDirectory;
+        this.notificationCreator = notificationCreator;
+        this.caseLogRepository = caseLogRepository;
+        this.caseQuestionRepository = caseQuestionRepository;
+    }
+
+    @Override
+    public String name() {
+        return "case-question-copies";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(PartnerAsked.TYPE, BrandAnswered.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId organisation, StoredEvent event) {
+        boolean asked = event.type().equals(PartnerAsked.TYPE);
+        String id = asked
+                ? event.as(PartnerAsked.class).question()
+                : event.as(BrandAnswered.class).question();
+        BrandQuestion question = databases
+                .inTransaction(organisation, () -> caseQuestionRepository.find(id))
+                .orElseThrow();
+        Optional<OrganisationId> other = organisationDirectory
+                .partyById(question.party())
+                .filter(party -> organisation.equals(asked ? party.tenant() : party.organisation()))
+                .map(party -> asked ? party.organisation() : party.tenant())
+                .filter(receiver -> !organisationDirectory.hasEnded(receiver));
+        if (other.isPresent() && asked) {
+            deliver(other.get(), question, event);
+        } else if (other.isPresent()) {
+            bringBack(other.get(), question, event);
+        }
+        return Result.DONE;
+    }
+
+    private void deliver(OrganisationId partner, BrandQuestion question, StoredEvent event) {
+        databases.inTransaction(partner, () -> {
+            if (caseQuestionRepository.find(question.id()).isEmpty()) {
+                caseQuestionRepository.add(question, CaseQuestionRepository.RECEIVED, "");
+            }
+            return true;
+        });
+        notificationCreator.roles(
+                partner,
+                ANSWERING,
+                event,
+                new NewNotification("case.asked", question.brand(), "/console/questions.xhtml"));
+    }
+
+    private void bringBack(OrganisationId brand, BrandQuestion question, StoredEvent event) {
+        databases
+                .inTransaction(brand, () -> {
+                    List<CaseQuestionRepository.Asker> askers =
+                            caseQuestionRepository.askers(question.id(), question.party());
+                    for (CaseQuestionRepository.Asker asker : askers) {
+                        if (caseQuestionRepository.answer(question.id(), question.answer(), question.answeredAt())) {
+                            caseLogRepository.add(
+                                    asker.alert(),
+                                    new CaseEntry(
+                                            CaseStep.ANSWERED,
+                                            asker.partner(),
+                                            "",
+                                            question.answer(),
+                                            question.answeredAt()));
+                        }
+                    }
+                    return askers;
+                })
+                .forEach(asker -> notificationCreator.accounts(
+                        brand,
+                        List.of(asker.account()),
+                        event,
+                        new NewNotification(
+                                "case.answered", asker.partner(), "/console/case.xhtml?id=" + asker.alert())));
+    }
+}

@@ -1,0 +1,158 @@
+package com.jitrace.app.consumer.dispute;
+
+import com.jitrace.app.consumer.ownership.ClaimRightRepository;
+import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.consumer.ownership.OwnableItemFinder;
+import com.jitrace.app.consumer.ownership.OwnerActSubmitter;
+import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.OwnershipQueries;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.chain.entry.Dispute;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The brand's side of a dispute. The validators enforce its limits: no voiding without notice, and none against a recorded sale. */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class DisputeDecisionService {
+    public static final int PAGE_ROWS = 20;
+
+    /**
+     * A case with what the record says of its item.
+     *
+     * @param steps what the brand can do now; none while its last step waits for the chain
+     */
+    public record DisputeFile(DisputeCase dispute, OwnableItem item, List<DisputeStep> steps) {}
+
+    private final UnitOfWork unitOfWork;
+    private final OwnableItemFinder ownableItemFinder;
+    private final OwnerActSubmitter ownerActSubmitter;
+    private final ChainRules rules;
+    private final CodeLookup codeLookup;
+    private final OwnerDisputeRepository ownerDisputeRepository;
+    private final ClaimRightRepository claimRightRepository;
+    private final OwnershipQueries ownershipQueries;
+
+    @Inject
+    DisputeDecisionService(
+            UnitOfWork unitOfWork,
+            OwnableItemFinder ownableItemFinder,
+            OwnerActSubmitter ownerActSubmitter,
+            ChainRules rules,
+            CodeLookup codeLookup,
+            OwnerDisputeRepository ownerDisputeRepository,
+            ClaimRightRepository claimRightRepository,
+            OwnershipQueries ownershipQueries) {
+        this.codeLookup = codeLookup;
+        this.unitOfWork = unitOfWork;
+        this.ownableItemFinder = ownableItemFinder;
+        this.ownerActSubmitter = ownerActSubmitter;
+        this.rules = rules;
+        this.ownerDisputeRepository = ownerDisputeRepository;
+        this.claimRightRepository = claimRightRepository;
+        this.ownershipQueries = ownershipQueries;
+    }
+
+    /** The open cases, oldest first, and then the decided ones, newest first. Pages are counted from 0. */
+    public List<DisputeFile> page(int number) {
+        return files(() -> ownerDisputeRepository.page(
+                (int) Math.min((long) number * PAGE_ROWS, Integer.MAX_VALUE - PAGE_ROWS), PAGE_ROWS));
+    }
+
+    public long countOpen() {
+        return unitOfWork.inTransaction(ownerDisputeRepository::countOpen);
+    }
+
+    private List<DisputeFile> files(Supplier<List<DisputeCase>> cases) {
+        return unitOfWork.inTransaction(cases).stream()
+                .flatMap(dispute -> ownableItemFinder.findStored(dispute.getItem()).stream()
+                        .map(item -> new DisputeFile(
+                                dispute, item, ownerActSubmitter.read(item, () -> steps(dispute.getId(), item)))))
+                .toList();
+    }
+
+    private List<DisputeStep> steps(String id, OwnableItem item) {
+        return decidable(id, item)
+                .map(dispute -> DisputeStep.possible(dispute, item))
+                .orElse(List.of());
+    }
+
+    /** The case, if it is open and no step about its item waits for the chain. */
+    private Optional<DisputeCase> decidable(String id, OwnableItem item) {
+        List<DisputeCase> open = ownerDisputeRepository.openOf(item.id());
+        if (open.stream().anyMatch(dispute -> ownershipQueries.isOnItsWay(dispute.getOutboxId(), item))) {
+            return Optional.empty();
+        }
+        return open.stream().filter(dispute -> dispute.getId().equals(id)).findFirst();
+    }
+
+    /** Opens a case without a buyer, for example when a shop still has an item that is registered. */
+    public OwnerAnswer<OwnableItem> open(String scanned) {
+        Optional<OwnableItem> found = codeLookup
+                .read(unitOfWork.user().organisation(), scanned)
+                .flatMap(code -> ownableItemFinder.find(code.value()))
+                .filter(item -> item.issued().brand().equals(unitOfWork.user().organisation()));
+        if (found.isEmpty()) {
+            return OwnerRefusal.UNKNOWN_CODE.answer();
+        }
+        OwnableItem item = found.get();
+        if (item.verdict().owner().isEmpty()) {
+            return OwnerRefusal.NO_OWNER.answer();
+        }
+        return ownerActSubmitter.alone(item, () -> {
+            if (ownerDisputeRepository.openOf(item.id()).isEmpty()) {
+                ownerDisputeRepository.open(unitOfWork.newId(), item, "", "");
+                claimRightRepository.noteCodeKnown(item);
+            }
+            return OwnerAnswer.of(item);
+        });
+    }
+
+    public OwnerAnswer<DisputeStep> decide(String id, DisputeStep step) {
+        RequestOrigin.requireRecentFactor();
+        if (step == DisputeStep.MARK && !rules.haveDisputes()) {
+            return OwnerRefusal.RULES_TOO_OLD.answer();
+        }
+        return files(() -> ownerDisputeRepository.find(AsciiColumn.searchValue(id)).stream()
+                        .toList())
+                .stream()
+                .findFirst()
+                .map(file -> ownerActSubmitter.alone(file.item(), () -> take(file, step)))
+                .orElseGet(OwnerRefusal.NOTHING_TO_DO::answer);
+    }
+
+    private OwnerAnswer<DisputeStep> take(DisputeFile file, DisputeStep step) {
+        OwnableItem item = file.item();
+        Optional<DisputeCase> current = decidable(file.dispute().getId(), item)
+                .filter(dispute -> DisputeStep.possible(dispute, item).contains(step));
+        if (current.isEmpty()) {
+            return OwnerRefusal.NOTHING_TO_DO.answer();
+        }
+        DisputeCase dispute = current.get();
+        switch (step) {
+            case MARK -> announce(dispute, item, Dispute.Kind.DISPUTE);
+            case VOID -> announce(dispute, item, Dispute.Kind.VOID);
+            case UPHOLD -> announce(dispute, item, Dispute.Kind.UPHOLD);
+            case ACCEPT -> {
+                claimRightRepository.grant(item, dispute.getBuyerKey().orElseThrow());
+                dispute.close(DisputeCase.Outcome.ACCEPTED);
+            }
+            case DECLINE -> dispute.close(DisputeCase.Outcome.DECLINED);
+        }
+        return OwnerAnswer.of(step);
+    }
+
+    private void announce(DisputeCase dispute, OwnableItem item, Dispute.Kind kind) {
+        dispute.noteAnnouncement(ownerActSubmitter.announce(item, unitOfWork.user(), new Dispute(kind, item.name())));
+    }
+}

@@ -1,0 +1,124 @@
+package com.jitrace.app.consumer.message;
+
+import com.jitrace.app.consumer.push.PushResult;
+import com.jitrace.app.consumer.push.PushSender;
+import com.jitrace.app.organisation.background.BackgroundWork;
+import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
+import com.jitrace.app.organisation.background.WorkTurn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Sends the messages that are due. Brands take turns, a few hundred messages at a time. */
+@ApplicationScoped
+public class OwnerMessageWorker implements BackgroundWork, ScheduledTask {
+    private final Databases databases;
+    private final MessageWording wording;
+    private final PushSender push;
+    private final OwnerMailSender ownerMailSender;
+    private final Clock clock;
+    private final WorkRunner runner;
+    private final OwnerContactRepository ownerContactRepository;
+    private final OwnerMessageRepository ownerMessageRepository;
+
+    @Inject
+    OwnerMessageWorker(
+            Databases databases,
+            MessageWording wording,
+            PushSender push,
+            OwnerMailSender ownerMailSender,
+            Clock clock,
+            WorkRunner runner,
+            OwnerContactRepository ownerContactRepository,
+            OwnerMessageRepository ownerMessageRepository) {
+        this.databases = databases;
+        this.wording = wording;
+        this.push = push;
+        this.ownerMailSender = ownerMailSender;
+        this.clock = clock;
+        this.runner = runner;
+        this.ownerContactRepository = ownerContactRepository;
+        this.ownerMessageRepository = ownerMessageRepository;
+    }
+
+    @Override
+    public WorkKind kind() {
+        return WorkKind.OWNER_MESSAGES;
+    }
+
+    @Override
+    public Schedule schedule(OrganisationId brand) {
+        return look -> ownerMessageRepository.firstDueAt();
+    }
+
+    @Override
+    public void run(OrganisationId brand) {
+        runner.wake(kind(), brand);
+    }
+
+    /** Queues messages in the caller's transaction, and begins to send after its commit. */
+    void add(MessageTopic topic, List<OwnerMessageRepository.Target> audience) {
+        if (!audience.isEmpty()) {
+            ownerMessageRepository.add(topic, audience, clock.millis());
+            runner.wakeAfterCommit(kind());
+        }
+    }
+
+    @Override
+    public NextTurn takeTurn(WorkTurn turn) {
+        OrganisationId brand = turn.organisation();
+        List<DueMessage> due = databases.inTransaction(brand, () -> ownerMessageRepository.take(clock.millis()));
+        List<WordedMessage> worded = wording.word(brand, due);
+        List<WordedMessage> letters = ownerMailSender.isOpen() ? by(OwnerContact.Medium.MAIL, worded) : List.of();
+        if (!letters.isEmpty()) {
+            ownerMailSender.send(letters);
+        }
+        Map<PushResult, List<DueMessage>> pushed = push(by(OwnerContact.Medium.PUSH, worded));
+        boolean more = databases.inTransaction(brand, () -> {
+            long now = clock.millis();
+            // also those without words: a recall is missing for a while when the read model is rebuilt
+            ownerMessageRepository.tryLater(due, now);
+            ownerMessageRepository.end(
+                    letters.stream().map(WordedMessage::due).toList(), OwnerMessageRepository.State.MAILED);
+            ownerMessageRepository.end(
+                    pushed.getOrDefault(PushResult.ACCEPTED, List.of()), OwnerMessageRepository.State.PUSHED);
+            ownerMessageRepository.end(
+                    pushed.getOrDefault(PushResult.REFUSED, List.of()), OwnerMessageRepository.State.FAILED);
+            eraseGone(pushed.getOrDefault(PushResult.GONE, List.of()));
+            return ownerMessageRepository.firstDueAt() <= now;
+        });
+        return NextTurn.atOnceIf(more);
+    }
+
+    private Map<PushResult, List<DueMessage>> push(List<WordedMessage> messages) {
+        List<PushResult> outcomes =
+                push.send(messages.stream().map(WordedMessage::asPush).toList());
+        return IntStream.range(0, messages.size())
+                .boxed()
+                .collect(Collectors.groupingBy(
+                        outcomes::get, Collectors.mapping(i -> messages.get(i).due(), Collectors.toList())));
+    }
+
+    private void eraseGone(List<DueMessage> gone) {
+        if (!gone.isEmpty()) {
+            ownerMessageRepository.end(gone, OwnerMessageRepository.State.FAILED);
+            ownerContactRepository.eraseRecipients(
+                    gone.stream().map(message -> message.to().recipient()).toList());
+        }
+    }
+
+    private static List<WordedMessage> by(OwnerContact.Medium medium, List<WordedMessage> messages) {
+        return messages.stream()
+                .filter(message -> message.due().to().medium() == medium)
+                .toList();
+    }
+}

@@ -1,0 +1,57 @@
+package com.jitrace.app.consumer.message;
+
+import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.push.PushAddress;
+import com.jitrace.app.consumer.push.PushSender;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/**
+ * Moves an owner's messages to the subscription with which a browser has replaced its earlier one. The owner's key is locked then, so the earlier
+ * subscription is the credential: only that browser knows its secret.
+ */
+@ApplicationScoped
+public class PushAddressRenewalService {
+    static final int BATCHES_MAX = 100;
+
+    private final Databases databases;
+    private final BatchOwnerRepository batchOwnerRepository;
+    private final PushSender push;
+    private final OwnerContactRepository ownerContactRepository;
+
+    @Inject
+    PushAddressRenewalService(
+            Databases databases,
+            BatchOwnerRepository batchOwnerRepository,
+            PushSender push,
+            OwnerContactRepository ownerContactRepository) {
+        this.databases = databases;
+        this.batchOwnerRepository = batchOwnerRepository;
+        this.push = push;
+        this.ownerContactRepository = ownerContactRepository;
+    }
+
+    /**
+     * Gives the number of items concerned; repeatable.
+     *
+     * @param batches of the owner's items, which lead to their brands
+     */
+    public OwnerAnswer<Integer> renew(List<String> batches, String earlier, String renewed) {
+        if (batches.size() > BATCHES_MAX || !batches.stream().allMatch(ref -> ref.matches("[0-9A-Z]{5}"))) {
+            return OwnerRefusal.WORDS.answer();
+        } else if (earlier.equals(renewed)
+                || PushAddress.read(renewed).filter(push::allows).isEmpty()) {
+            return OwnerRefusal.PUSH_ADDRESS.answer();
+        }
+        return OwnerAnswer.of(batches.stream()
+                .flatMap(ref -> batchOwnerRepository.owner(ref).stream())
+                .distinct()
+                .mapToInt(brand ->
+                        databases.inTransaction(brand, () -> ownerContactRepository.renewPushAddress(earlier, renewed)))
+                .sum());
+    }
+}

@@ -1,0 +1,36 @@
+package com.jitrace.app.consumer.ownership;
+
+import com.jitrace.app.consumer.scananalysis.CheckCountWorker;
+import com.jitrace.app.consumer.scananalysis.CheckIncrement;
+import com.jitrace.app.consumer.scananalysis.PageVisit;
+import com.jitrace.app.goods.code.CodeLookup;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** Counts typed hidden codes that suggest a copied label. It answers nothing, so the person who types learns nothing from it. */
+@ApplicationScoped
+public class HiddenCodeUseCounter {
+    private final ItemClaimService itemClaimService;
+    private final CheckCountWorker checkCountWorker;
+
+    @Inject
+    HiddenCodeUseCounter(ItemClaimService itemClaimService, CheckCountWorker checkCountWorker) {
+        this.itemClaimService = itemClaimService;
+        this.checkCountWorker = checkCountWorker;
+    }
+
+    /** @param key the public key for which the code was typed, or "" */
+    public void count(OwnableItem item, String typed, String key, PageVisit visit) {
+        if (!visit.person() || !CodeLookup.looksLikeHiddenCode(typed)) {
+            return;
+        }
+        if (itemClaimService.checkHiddenCode(item, typed) instanceof OwnerAnswer.Refused) {
+            checkCountWorker.count(item.checked(), visit, CheckIncrement.HiddenCode.WRONG);
+        } else if (item.verdict()
+                .owner()
+                .filter(owner -> !owner.key().equals(key))
+                .isPresent()) {
+            checkCountWorker.count(item.checked(), visit, CheckIncrement.HiddenCode.SECOND_CLAIM);
+        }
+    }
+}

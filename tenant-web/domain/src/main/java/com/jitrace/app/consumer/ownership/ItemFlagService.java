@@ -1,0 +1,41 @@
+package com.jitrace.app.consumer.ownership;
+
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
+import com.jitrace.chain.entry.OwnersWord;
+import com.jitrace.chain.merkle.Tag;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** Carries an owner's word: lost or stolen, found, all invitations withdrawn, no to a new key, given up. */
+@ApplicationScoped
+public class ItemFlagService {
+    private final OwnerActSubmitter ownerActSubmitter;
+    private final ChainRules rules;
+
+    @Inject
+    ItemFlagService(OwnerActSubmitter ownerActSubmitter, ChainRules rules) {
+        this.rules = rules;
+        this.ownerActSubmitter = ownerActSubmitter;
+    }
+
+    /** Gives the owner sequence that the item has once the word is final. */
+    public OwnerAnswer<Long> flag(OwnableItem item, OwnersWord.Kind kind, String sig) {
+        return item.signedByOwner(
+                        Tag.OWNER.before(OwnersWord.signed(item.chain(), kind, item.name(), item.sequence())), sig)
+                .then(owner -> fits(kind, owner)
+                        ? ownerActSubmitter.alone(
+                                item, () -> ownerActSubmitter.carry(item, new OwnersWord(kind, item.name(), sig)))
+                        : OwnerRefusal.NOTHING_TO_DO.answer());
+    }
+
+    private boolean fits(OwnersWord.Kind kind, ItemOwnership owner) {
+        return switch (kind) {
+            case STOLEN -> !owner.stolen();
+            case FOUND -> owner.stolen();
+            case VETO -> owner.recovery().isPresent();
+            case WITHDRAW -> true;
+            case RENOUNCE -> rules.haveRenounce() && !owner.stolen();
+        };
+    }
+}

@@ -1,0 +1,51 @@
+package com.jitrace.app.consumer.ownership;
+
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Erases what owners typed about an item: city and day of the purchase, and the words of proof links. The region stays on the chain. */
+@ApplicationScoped
+public class OwnerTextEraser {
+    /** The subject of a request by the buyer, who may have handed the item on. */
+    static final String PURCHASE = "purchase";
+
+    private final OwnerActSubmitter ownerActSubmitter;
+
+    private final OwnerLinkRepository ownerLinkRepository;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
+
+    @Inject
+    OwnerTextEraser(
+            OwnerActSubmitter ownerActSubmitter,
+            OwnerLinkRepository ownerLinkRepository,
+            CommitmentOpeningRepository commitmentOpeningRepository) {
+        this.ownerActSubmitter = ownerActSubmitter;
+        this.ownerLinkRepository = ownerLinkRepository;
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
+    }
+
+    /** Gives the number of purchases concerned. */
+    public OwnerAnswer<Integer> erase(OwnableItem item, OwnerRequest request) {
+        if (request.subject().equals(PURCHASE)) {
+            return item.askedByBuyer("erase", request)
+                    .then(claim -> ownerActSubmitter.alone(item, () -> erasePurchases(item, claim.leafIndex())));
+        }
+        return item.askedBy("erase", request, OwnerRequest.VALID_MAX)
+                .then(owner -> ownerActSubmitter.alone(item, () -> {
+                    ownerLinkRepository.endAll(item);
+                    return erasePurchases(item, Long.MAX_VALUE);
+                }));
+    }
+
+    private OwnerAnswer<Integer> erasePurchases(OwnableItem item, long beforeLeaf) {
+        List<ItemEvent> purchases = ItemOwnership.purchases(item.verdict().events()).stream()
+                .filter(event -> event.leafIndex() < beforeLeaf)
+                .toList();
+        purchases.forEach(event -> commitmentOpeningRepository.erase(event.opening()));
+        return OwnerAnswer.of(purchases.size());
+    }
+}

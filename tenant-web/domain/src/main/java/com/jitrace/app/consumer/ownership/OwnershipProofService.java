@@ -1,0 +1,121 @@
+package com.jitrace.app.consumer.ownership;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.readmodel.ItemOwnership;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Proof links: an owner shows a stranger that the item is theirs, without giving away its code. */
+@ApplicationScoped
+public class OwnershipProofService {
+    static final Duration OPEN_MAX = Duration.ofDays(31);
+    static final int WORDS_CHARACTERS_MAX = 120;
+    /** Of one item; an ended link counts until its time is over. */
+    static final int LINKS_MAX = 50;
+
+    private static final Duration ANSWER_COUNTS_FOR = Duration.ofMinutes(10);
+    private static final int REF_CHARACTERS = 5;
+    private static final int HASH_CHARACTERS = 20;
+
+    /**
+     * A link that is open.
+     *
+     * @param request its subject says whom the link is for
+     * @param digits of the owner's last live answer, or ""
+     */
+    public record OpenLink(OwnableItem item, OwnerRequest request, String digits, long answeredAt) {
+        /** The seconds since the owner answered with these digits. */
+        public Optional<Long> answeredAgo(String asked) {
+            Duration age = Duration.ofMillis(Math.max(0, item.now() - answeredAt));
+            return digits.equals(asked) && age.compareTo(ANSWER_COUNTS_FOR) <= 0
+                    ? Optional.of(age.toSeconds())
+                    : Optional.empty();
+        }
+    }
+
+    private final OwnerActSubmitter ownerActSubmitter;
+    private final OwnableItemFinder ownableItemFinder;
+    private final BatchOwnerRepository batchOwnerRepository;
+    private final Databases databases;
+    private final OwnerLinkRepository ownerLinkRepository;
+
+    @Inject
+    OwnershipProofService(
+            OwnerActSubmitter ownerActSubmitter,
+            OwnableItemFinder ownableItemFinder,
+            BatchOwnerRepository batchOwnerRepository,
+            Databases databases,
+            OwnerLinkRepository ownerLinkRepository) {
+        this.ownerActSubmitter = ownerActSubmitter;
+        this.ownableItemFinder = ownableItemFinder;
+        this.batchOwnerRepository = batchOwnerRepository;
+        this.databases = databases;
+        this.ownerLinkRepository = ownerLinkRepository;
+    }
+
+    /** Opens a link and gives its number. */
+    public OwnerAnswer<String> show(OwnableItem item, OwnerRequest request) {
+        if (request.subject().isBlank() || request.subject().length() > WORDS_CHARACTERS_MAX) {
+            return OwnerRefusal.WORDS.answer();
+        } else if (item.isStolen()) {
+            return OwnerRefusal.STOLEN.answer();
+        }
+        String number = item.issued().ref()
+                + Hash.over(request.sig().getBytes(StandardCharsets.UTF_8))
+                        .hex()
+                        .substring(0, HASH_CHARACTERS);
+        return item.askedBy("show", request, OPEN_MAX)
+                .then(owner -> ownerActSubmitter.alone(item, () -> {
+                    ownerLinkRepository.deleteExpired(item.id(), item.now());
+                    if (ownerLinkRepository.countOfOwner(
+                                    item.id(), owner.since().entry())
+                            >= LINKS_MAX) {
+                        return OwnerRefusal.TOO_OFTEN.answer();
+                    }
+                    ownerLinkRepository.insert(number, item.id(), owner.since().entry(), request);
+                    return OwnerAnswer.of(number);
+                }));
+    }
+
+    /** @param request its subject is the link's number */
+    public OwnerAnswer<ItemOwnership> end(OwnableItem item, OwnerRequest request) {
+        return change(item, "end", request, () -> ownerLinkRepository.end(item.id(), request.subject()));
+    }
+
+    /** @param request its subject are the four digits that a reader asked for */
+    public OwnerAnswer<ItemOwnership> answer(OwnableItem item, OwnerRequest request) {
+        return request.subject().matches("[0-9]{4}")
+                ? change(
+                        item,
+                        "answer",
+                        request,
+                        () -> ownerLinkRepository.storeAnswer(item.id(), request.subject(), item.now()))
+                : OwnerRefusal.WORDS.answer();
+    }
+
+    private OwnerAnswer<ItemOwnership> change(OwnableItem item, String act, OwnerRequest request, Runnable change) {
+        return item.askedBy(act, request, OwnerRequest.VALID_MAX)
+                .then(owner -> ownerActSubmitter.alone(item, () -> {
+                    change.run();
+                    return OwnerAnswer.of(owner);
+                }));
+    }
+
+    /** Empty for a link that ended, whatever the reason, and for one that never existed. */
+    public Optional<OpenLink> find(String number) {
+        return Optional.of(number)
+                .filter(given -> given.matches("[0-9A-Z]{5}[0-9a-f]{20}"))
+                .flatMap(given -> batchOwnerRepository.owner(given.substring(0, REF_CHARACTERS)))
+                .flatMap(brand -> databases.inTransaction(brand, () -> ownerLinkRepository.find(number)))
+                .flatMap(row -> ownableItemFinder
+                        .findStored(row.item())
+                        .filter(item -> item.isOwnedSince(row.since())
+                                && item.now() <= row.request().notAfter())
+                        .map(item -> new OpenLink(item, row.request(), row.digits(), row.answeredAt())));
+    }
+}

@@ -1,0 +1,140 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.consumer.scananalysis.ItemWay;
+import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.mark.GoodsMark;
+import com.jitrace.app.governance.territory.PartnerTerritory;
+import com.jitrace.app.sync.readmodel.AuthorisationIndex;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemState;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds where an item of one product may be offered. Goods fit their holder's territory of the day they were shipped, and that of today.
+ *
+ * @param time of the last certified block, at which authorisations are judged
+ */
+public record SalesTerritoryFinder(
+        String brandParty,
+        String productId,
+        Optional<ProductData> sheet,
+        AuthorisationIndex authorisations,
+        long time) {
+    /** Without a receipt or a confirmed delivery, goods count as delivered so long after they were shipped. */
+    static final Duration DELIVERED_AFTER = Duration.ofDays(7);
+
+    /**
+     * What the brand's own tables say about the partner that has an item.
+     *
+     * @param deliveryConfirmedAt when the brand last confirmed that such goods have reached it, or 0
+     * @param hidden whether the brand hides the names of territories from consumers
+     */
+    public record Holder(PartnerTerritory territory, long deliveryConfirmedAt, boolean hidden) {}
+
+    public SalesTerritoryFinder(
+            String brandParty,
+            String productId,
+            Optional<ProductData> sheet,
+            List<CertifiedAuthorisation> authorisations,
+            long time) {
+        this(brandParty, productId, sheet, new AuthorisationIndex(authorisations), time);
+    }
+
+    /** The party that has the item or is to receive it. */
+    static String holderOf(ItemState state) {
+        return state.custody().holder();
+    }
+
+    boolean isPartner(String party) {
+        return !party.isEmpty() && !party.equals(brandParty);
+    }
+
+    /** By the authorisations alone. */
+    ItemWay wayOf(ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMark mark) {
+        PartnerTerritory territory = PartnerTerritory.of(authorisations.of(holderOf(state)), List.of());
+        return wayOf(state, journey, missing, mark, new Holder(territory, 0, false));
+    }
+
+    ItemWay wayOf(ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMark mark, Holder known) {
+        String holder = holderOf(state);
+        Optional<Verdict.Step> last = journey.stream()
+                // where a buyer opened the item is no place of its channel, or diverted goods would fit there
+                .filter(step ->
+                        !step.event().region().isEmpty() && step.aboutSeal().isEmpty())
+                .reduce((earlier, later) -> later);
+        String region = last.map(step -> step.event().region()).orElse("");
+        String place = last.flatMap(step -> AdministrativeDivisions.of(region, step.city()))
+                .orElse(region);
+        if (!isPartner(holder)) {
+            return new ItemWay(
+                    holder,
+                    false,
+                    new ItemWay.LastRecord(region, place, true),
+                    new ItemWay.Destination(markets(List.of()), cityOf(place), known.hidden()),
+                    missing,
+                    false,
+                    mark);
+        }
+        Optional<ItemEvent> shipment = journey.stream()
+                .map(Verdict.Step::event)
+                .filter(event -> event.act().equals("ship") && event.toParty().equals(holder) && !event.isToItself())
+                .reduce((earlier, later) -> later);
+        Set<String> whenShipped = shipment.map(event -> known.territory().at(productId, event.happenedAt()))
+                .orElse(Set.of());
+        Set<String> areas = new HashSet<>(known.territory().present(productId, time));
+        areas.addAll(whenShipped);
+        boolean byHolder =
+                last.filter(step -> step.event().author().equals(holder)).isPresent();
+        long shippedAt = shipment.map(ItemEvent::happenedAt).orElse(0L);
+        // the chain checks only the region, so a partner could otherwise widen its territory by a receipt
+        boolean fits = byHolder
+                ? known.territory().hasContainedSince(shippedAt, cityOf(place))
+                        || known.territory().hasContainedSince(shippedAt, region)
+                : last.isEmpty() || shipment.isEmpty() || !hasLeft(last.get().event(), shipment.get(), state, known);
+        String origin = origin(byHolder && fits ? place : "", whenShipped.isEmpty() ? areas : whenShipped);
+        return new ItemWay(
+                holder,
+                true,
+                new ItemWay.LastRecord(region, place, fits),
+                new ItemWay.Destination(areas, origin, known.hidden()),
+                missing,
+                authorisations.of(holder).stream().noneMatch(one -> one.lasts(time) && one.from() <= time),
+                mark);
+    }
+
+    /** Whether the goods were delivered after somebody else than their holder recorded a place. */
+    private boolean hasLeft(ItemEvent recorded, ItemEvent shipment, ItemState state, Holder known) {
+        boolean arrived = state.addressee().isEmpty() || known.deliveryConfirmedAt() >= shipment.blockTime();
+        long sent = Math.max(shipment.happenedAt(), recorded.happenedAt());
+        return arrived || time - sent >= DELIVERED_AFTER.toMillis();
+    }
+
+    /** @param recorded the holder's own last place, or "" */
+    private static String origin(String recorded, Set<String> territory) {
+        return territory.stream()
+                .filter(area -> !area.equals("*") && (recorded.isEmpty() || AreaHierarchy.contains(recorded, area)))
+                .sorted()
+                .findFirst()
+                .map(SalesTerritoryFinder::cityOf)
+                .orElse(cityOf(recorded));
+    }
+
+    private static String cityOf(String place) {
+        return AdministrativeDivisions.city(AreaHierarchy.fromChain(place));
+    }
+
+    /** The regions of all sellers and vendors. They are the territory of an item at the brand, because the record does not say to whom it will go. */
+    Set<String> markets(List<String> more) {
+        Set<String> all = new HashSet<>(authorisations.sellingRegions(productId, time));
+        sheet.ifPresent(data -> data.vendors().forEach(vendor -> all.add(vendor.region())));
+        all.addAll(more);
+        return all;
+    }
+}

@@ -1,0 +1,216 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.consumer.pagefact.PageFact;
+import com.jitrace.app.consumer.pagefact.PageFactQueries;
+import com.jitrace.app.extension.BrandPacks;
+import com.jitrace.app.extension.LabelledValue;
+import com.jitrace.app.extension.PackCaller;
+import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.extension.PackLabelStore;
+import com.jitrace.app.extension.ShownSection;
+import com.jitrace.app.goods.catalogue.ProductData;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.context.ContextQuery;
+import com.jitrace.app.goods.context.ItemContextFactory;
+import com.jitrace.app.goods.context.LabelAddress;
+import com.jitrace.app.goods.translation.BrandPhraseRepository;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
+import com.jitrace.app.sync.document.StepDocument;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.PhraseBook;
+import com.jitrace.app.text.Texts;
+import com.jitrace.spi.packfile.Fact;
+import com.jitrace.spi.packfile.FieldDefinition;
+import com.jitrace.spi.packfile.RuleDefinition;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Asks a brand's packs about a checked item. */
+@ApplicationScoped
+public class VerdictPackCaller {
+    private final Databases databases;
+    private final OrganisationDirectory organisationDirectory;
+    private final ItemContextFactory itemContextFactory;
+    private final PackCaller packCaller;
+    private final PackLabelStore packLabelStore;
+    private final BrandPhraseRepository brandPhraseRepository;
+    private final PageFactQueries pageFactQueries;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
+
+    @Inject
+    VerdictPackCaller(
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            ItemContextFactory itemContextFactory,
+            PackCaller packCaller,
+            PackLabelStore packLabelStore,
+            BrandPhraseRepository brandPhraseRepository,
+            PageFactQueries pageFactQueries,
+            CommitmentOpeningRepository commitmentOpeningRepository) {
+        this.brandPhraseRepository = brandPhraseRepository;
+        this.databases = databases;
+        this.organisationDirectory = organisationDirectory;
+        this.itemContextFactory = itemContextFactory;
+        this.packCaller = packCaller;
+        this.packLabelStore = packLabelStore;
+        this.pageFactQueries = pageFactQueries;
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
+    }
+
+    ProvableVerdict withReasons(ProvableVerdict answer) {
+        Verdict verdict = answer.verdict();
+        IssuedItem item = verdict.item().orElseThrow();
+        ContextQuery query = ContextQuery.of(
+                ContextQuery.Purpose.CONSUMER,
+                organisationDirectory.ownParty(item.brand()).map(Party::id).orElse(""),
+                Instant.ofEpochMilli(verdict.record().checkedAt()));
+        List<PackItem> items = databases
+                .readOnly(
+                        item.brand(),
+                        () -> itemContextFactory.of(
+                                query.withOwn(itemContextFactory.packs().own(), RuleDefinition.VERDICT),
+                                item.ref(),
+                                List.of(new Run.Span(item.index(), item.index()))))
+                .stream()
+                .flatMap(group -> group.packs().stream())
+                .map(one -> one.translatedBy(values -> brandPhraseRepository.of(item.brand(), values)))
+                .toList();
+        List<PackFinding> findings = items.stream()
+                .flatMap(one -> packCaller.verdictReasons(one).stream())
+                .sorted(Comparator.comparing(PackFinding::severity))
+                .toList();
+        List<PageFact> facts = databases.readOnly(
+                item.brand(),
+                () -> pageFactQueries.of(itemContextFactory.packs().own(), item.ref(), item.index()));
+        return new ProvableVerdict(
+                verdict.with(new PackReasons(items, findings, facts)), answer.ground(), answer.checked());
+    }
+
+    /** @param wanted the consumer's languages, best first; a pack may have more than the page */
+    public PackContent content(Verdict verdict, Language language, List<Locale> wanted) {
+        return verdict.item()
+                .map(item -> content(item.brand(), verdict, verdict.packs().items(), language, wanted))
+                .orElse(PackContent.NONE);
+    }
+
+    /** For a sample, which has only a product. */
+    public PackContent preview(OrganisationId brand, Verdict sample, String gtin, Language language) {
+        List<PackItem> items = sample.product()
+                .map(sheet -> databases.readOnly(
+                        brand,
+                        () -> itemContextFactory.ofProduct(
+                                sample.item().map(IssuedItem::productId).orElse(""),
+                                gtin,
+                                sheet,
+                                Instant.ofEpochMilli(sample.record().checkedAt()))))
+                .orElse(List.of());
+        return content(brand, sample, items, language, List.of(language.locale()));
+    }
+
+    private PackContent content(
+            OrganisationId brand, Verdict verdict, List<PackItem> items, Language language, List<Locale> wanted) {
+        BrandPacks packs = databases.readOnly(brand, itemContextFactory::packs);
+        List<ShownSection> sections = new ArrayList<>();
+        items.forEach(one -> sections.addAll(packCaller.consumerSections(one, wanted)));
+        List<LabelledValue> further = packLabelStore.of(packs, furtherValues(verdict, packs), language);
+        if (!further.isEmpty()) {
+            sections.add(new ShownSection(
+                    Texts.in(language).say("packs.own"),
+                    language.tag(),
+                    List.of(new ShownSection.Rows(translated(brand, further, Texts.in(language))))));
+        }
+        return new PackContent(
+                packs.notSwitchedOff(),
+                sections,
+                stepLabels(brand, packs, verdict, language),
+                Optional.empty(),
+                electronicLabel(items));
+    }
+
+    private List<LabelledValue> translated(OrganisationId brand, List<LabelledValue> rows, Texts reader) {
+        PhraseBook book = brandPhraseRepository.of(
+                brand,
+                rows.stream()
+                        .flatMap(row -> Stream.of(row.label(), row.value()))
+                        .toList());
+        return rows.stream()
+                .map(row -> new LabelledValue(book.say(row.label(), reader), book.say(row.value(), reader)))
+                .toList();
+    }
+
+    private Optional<LabelAddress> electronicLabel(List<PackItem> items) {
+        return items.stream()
+                .filter(item -> !packCaller
+                        .electronicLabel(item, List.of())
+                        .orElse(List.of())
+                        .isEmpty())
+                .findFirst()
+                .map(item -> LabelAddress.of(
+                        item.context(), packCaller.labelVintage(item).orElse("")));
+    }
+
+    /** The own fields that the brand shows, and the product's values of packs that are gone, unless it had switched them off. */
+    private Map<String, String> furtherValues(Verdict verdict, BrandPacks packs) {
+        List<FieldDefinition> shown = packs.own().file().page().stream()
+                .flatMap(name -> packs.own().pack().facts().find(name).flatMap(Fact::field).stream())
+                .filter(field -> field.target() != FieldDefinition.Target.STEP)
+                .toList();
+        Predicate<String> isShown = name -> shown.stream()
+                .anyMatch(
+                        field -> packs.own().description().qualified(field.id()).equals(name));
+        Map<String, String> values = new HashMap<>();
+        if (!verdict.standing().lot().isEmpty()
+                && shown.stream().anyMatch(field -> field.target() == FieldDefinition.Target.LOT)) {
+            verdict.item()
+                    .ifPresent(item -> values.putAll(databases.readOnly(
+                            item.brand(),
+                            () -> itemContextFactory.lotValues(
+                                    item.productId(), verdict.standing().lot()))));
+            values.keySet().removeIf(isShown.negate());
+        }
+        verdict.productAsReleased()
+                .map(ProductData::attributes)
+                .orElse(Map.of())
+                .forEach((name, value) -> {
+                    if (isShown.test(name) || packs.isOfMissingPack(name)) {
+                        values.put(name, value);
+                    }
+                });
+        return values;
+    }
+
+    private Map<String, String> stepLabels(OrganisationId brand, BrandPacks packs, Verdict verdict, Language language) {
+        List<String> documents = verdict.events().stream()
+                .filter(event -> event.act().equals("observe") && !event.doc().isEmpty())
+                .map(ItemEvent::doc)
+                .toList();
+        Map<String, String> all = new HashMap<>();
+        if (!documents.isEmpty()) {
+            databases
+                    .readOnly(brand, () -> commitmentOpeningRepository.findAll(documents))
+                    .forEach(opening -> StepDocument.of(opening)
+                            .filter(document -> !packs.own().description().owns(document.step())
+                                    || PageFactQueries.showsStep(packs.own(), document.step()))
+                            .ifPresent(document -> all.put(
+                                    opening.commitment(), packLabelStore.ofStep(packs, document.step(), language))));
+        }
+        return all;
+    }
+}

@@ -1,0 +1,185 @@
+package com.jitrace.app.consumer.verification;
+
+import com.jitrace.app.supply.assembly.ShownPart;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Which words and colour a verdict's first screen has. Within a state, the gravest reason decides.
+ *
+ * @param key its texts are {@code verdict.<key>.head} and {@code .text}
+ * @param colour red, amber, green, blue or grey
+ */
+record VerdictVariant(String key, String colour) {
+    /** A good item, before a place has decided anything. */
+    static final VerdictVariant ON_RECORD = new VerdictVariant("OPEN", "blue");
+
+    static final VerdictVariant NO_PLACES = new VerdictVariant("OPEN.noplace", "blue");
+    static final VerdictVariant JUST_SOLD = new VerdictVariant("SOLD.fresh", "blue");
+    static final VerdictVariant OFTEN_SINCE_SALE = new VerdictVariant("SOLD.often", "amber");
+    static final VerdictVariant OTHER_REGION = new VerdictVariant("MISMATCH.other-region", "blue");
+    static final VerdictVariant OTHER_MARKET = new VerdictVariant("MISMATCH", "blue");
+    static final VerdictVariant BUILT_IN = new VerdictVariant("MISMATCH.built-in", "blue");
+    static final VerdictVariant JUST_OPENED = new VerdictVariant("MISMATCH.opened", "blue");
+    static final VerdictVariant OPENED_BY_OTHERS = new VerdictVariant("MISMATCH.opened-before", "amber");
+    static final VerdictVariant SUPPLIED = new VerdictVariant("SOLD.supplied", "blue");
+    static final VerdictVariant TESTER = new VerdictVariant("REPEATED.tester", "blue");
+    static final VerdictVariant EXPIRED = new VerdictVariant("MISMATCH.expired", "amber");
+    static final VerdictVariant SHOWN_IN_PUBLIC = new VerdictVariant("REPEATED.public", "grey");
+
+    static VerdictVariant of(Verdict verdict) {
+        String state = verdict.state().name();
+        return switch (verdict.state()) {
+            case STOLEN ->
+                verdict.isDisputed()
+                        ? new VerdictVariant("STOLEN.disputed", "amber")
+                        : new VerdictVariant(state, "red");
+            case UNKNOWN ->
+                verdict.isGuessable()
+                        ? new VerdictVariant(
+                                "UNKNOWN.guessable",
+                                verdict.label().possibleRecalls().isEmpty() ? "grey" : "amber")
+                        : new VerdictVariant(state, "red");
+            case RECALLED, CANCELLED, NOT_RELEASED -> new VerdictVariant(state, "red");
+            case RETIRED, MISTYPED -> new VerdictVariant(state, "grey");
+            case UNAVAILABLE ->
+                new VerdictVariant(
+                        state,
+                        verdict.isSaid(VerdictWording.WARNED) ? verdict.argumentOf(VerdictWording.WARNED) : "grey");
+            case MATCH, YOURS -> new VerdictVariant(state, "green");
+            case REPEATED -> ofChecks(verdict).orElseGet(() -> repeated(verdict));
+            case MISMATCH -> mismatch(verdict);
+            case SOLD ->
+                verdict.isSaid(VerdictRules.CUSTOMER_RECALLED)
+                        ? new VerdictVariant("SOLD.recalled", "red")
+                        : sold(verdict);
+            case OPEN -> open(verdict);
+        };
+    }
+
+    /** Whether its words are about the code's checks; several states share those. */
+    boolean isAboutChecks() {
+        return key.startsWith(VerdictState.REPEATED.name());
+    }
+
+    boolean isAboutSeal() {
+        return equals(JUST_OPENED) || equals(OPENED_BY_OTHERS);
+    }
+
+    /** Only a red history comes before the warning, but any doubt comes before the good news. */
+    private static VerdictVariant opened(Verdict verdict) {
+        Optional<VerdictVariant> checks = ofChecks(verdict);
+        return verdict.isOpenedByOthers()
+                ? checks.filter(variant -> variant.colour().equals("red")).orElse(OPENED_BY_OTHERS)
+                : checks.or(() -> unusual(verdict)).orElse(JUST_OPENED);
+    }
+
+    private static Optional<VerdictVariant> ofChecks(Verdict verdict) {
+        if (verdict.isSaid(VerdictRules.COPIED)) {
+            return Optional.of(new VerdictVariant("REPEATED.copied", "red"));
+        } else if (verdict.isSaid(VerdictRules.WIDESPREAD)) {
+            return Optional.of(new VerdictVariant("REPEATED.widespread" + places(verdict), "red"));
+        } else if (TagRules.warning(verdict).isPresent()) {
+            return TagRules.warning(verdict);
+        } else if (verdict.isSaid(VerdictRules.SECOND_CLAIMS)) {
+            return Optional.of(new VerdictVariant("REPEATED.claims", "amber"));
+        } else if (verdict.isSaid(VerdictRules.REPEATED) || verdict.isSaid(VerdictRules.AFTER_SALE)) {
+            boolean sinceSale = verdict.standing().checksSinceSale() >= Verdict.Standing.MANY_CHECKS;
+            return Optional.of(sinceSale ? OFTEN_SINCE_SALE : repeated(verdict));
+        } else if (verdict.isSaid(VerdictRules.TESTER)) {
+            return Optional.of(TESTER);
+        }
+        return Optional.of(SHOWN_IN_PUBLIC).filter(shown -> verdict.isSaid(VerdictRules.SHOWN_IN_PUBLIC));
+    }
+
+    /** For checks that are no warning, but too unusual for good news. */
+    private static Optional<VerdictVariant> unusual(Verdict verdict) {
+        if (verdict.isSaid(VerdictRules.OFTEN)) {
+            return Optional.of(new VerdictVariant("REPEATED.often", "blue"));
+        }
+        return Optional.of(new VerdictVariant("REPEATED.under-review", "blue"))
+                .filter(any -> verdict.isSaid(VerdictRules.UNDER_REVIEW));
+    }
+
+    private static VerdictVariant repeated(Verdict verdict) {
+        return new VerdictVariant("REPEATED" + places(verdict), "amber");
+    }
+
+    private static String places(Verdict verdict) {
+        return verdict.standing().regions() < 2 ? ".oneplace" : "";
+    }
+
+    /** The status comes before all but a red history, and the history before the place. */
+    private static VerdictVariant mismatch(Verdict verdict) {
+        Optional<VerdictVariant> checks = ofChecks(verdict);
+        Optional<VerdictVariant> red = checks.filter(variant -> variant.colour().equals("red"));
+        if (verdict.isSaid(VerdictRules.LOST)) {
+            return new VerdictVariant("MISMATCH.lost", "red");
+        } else if (verdict.isSaid(VerdictRules.MISSING)) {
+            return red.orElse(new VerdictVariant("MISMATCH.missing", "amber"));
+        } else if (verdict.isSaid(VerdictRules.EXPIRED)) {
+            return red.orElse(EXPIRED);
+        } else if (verdict.isSaid(VerdictRules.OPENED)) {
+            return opened(verdict);
+        } else if (verdict.isSaid(VerdictRules.CONSUMED)) {
+            return checks.or(() -> unusual(verdict)).orElse(BUILT_IN);
+        }
+        return checks.orElse(verdict.isSaid(VerdictRules.OTHER_REGION) ? OTHER_REGION : OTHER_MARKET);
+    }
+
+    /** Soon after a sale, the buyer is the most likely person to scan the code. */
+    private static VerdictVariant sold(Verdict verdict) {
+        if (verdict.isSaid(VerdictRules.OPENED) && ofSale(verdict).colour().equals("blue")) {
+            return opened(verdict);
+        }
+        boolean justSold = !verdict.isSupplied()
+                && verdict.owner().isEmpty()
+                && !verdict.label().isExpired()
+                && verdict.inside().stream().allMatch(part -> part.condition() == ShownPart.Condition.IN_ORDER)
+                && verdict.sale()
+                        .filter(sale -> sale.isFresh(verdict.record().checkedAt()))
+                        .isPresent();
+        return ofChecks(verdict)
+                .or(() ->
+                        unusual(verdict).filter(any -> ofSale(verdict).colour().equals("blue")))
+                .orElseGet(() -> justSold ? JUST_SOLD : ofSale(verdict));
+    }
+
+    /** What the record says of a sold item, whatever its checks. A buyer may scan it months later, so only an owner or an expiry warns. */
+    static VerdictVariant ofSale(Verdict verdict) {
+        // the place is one text, with its city if it has one
+        String key = verdict.sale().isPresent() ? "SOLD.nocity" : "SOLD.owned";
+        return new VerdictVariant(
+                verdict.isSupplied() ? SUPPLIED.key() : key,
+                verdict.owner().isPresent() || verdict.label().isExpired() ? "amber" : "blue");
+    }
+
+    /** Whether each held part inside is held only on its supplier's notice. */
+    static boolean isOnlyOfSuppliers(Verdict verdict) {
+        List<ShownPart> held = verdict.inside().stream()
+                .filter(part -> part.condition() == ShownPart.Condition.HELD)
+                .toList();
+        return !held.isEmpty() && held.stream().allMatch(ShownPart::onSuppliersNotice);
+    }
+
+    private static VerdictVariant open(Verdict verdict) {
+        Optional<VerdictVariant> checks = ofChecks(verdict).or(() -> unusual(verdict));
+        if (verdict.isSaid(VerdictRules.PART_RECALLED)) {
+            return new VerdictVariant("OPEN.part-recalled", "blue");
+        } else if (verdict.isSaid(VerdictRules.PART_HELD)) {
+            return new VerdictVariant(isOnlyOfSuppliers(verdict) ? "OPEN.part-notice" : "OPEN.part-held", "blue");
+        } else if (checks.isPresent()) {
+            return checks.get();
+        } else if (verdict.record().isStale()) {
+            return new VerdictVariant("OPEN.stale", "blue");
+        } else if (verdict.isSaid(VerdictRules.PARTNER_ENDED)) {
+            return new VerdictVariant("OPEN.partner-ended", "blue");
+        } else if (verdict.mayLackWarning()) {
+            return new VerdictVariant("OPEN.restored", "blue");
+        }
+        boolean undecided = verdict.place().isEmpty()
+                || verdict.isSaid(VerdictRules.NEIGHBOURING)
+                || verdict.isSaid(VerdictRules.TOO_WIDE);
+        return TagRules.invitation(verdict).orElse(undecided ? ON_RECORD : NO_PLACES);
+    }
+}

@@ -1,0 +1,185 @@
+package com.jitrace.app.exchange.epcis.capture;
+
+import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.step.EpcisStepPlanner;
+import com.jitrace.app.exchange.epcis.step.StepPlan;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
+import com.jitrace.app.exchange.epcis.work.EpcisTask;
+import com.jitrace.app.limit.ReadMemoryBudget;
+import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.CursorRepository;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Takes the oldest capture through its stages: plan, record wave after wave, store. */
+@ApplicationScoped
+class CaptureProcessingTask implements EpcisTask {
+    /** An issue that needs the brand's own key takes longer; the events then wait like any early ones. */
+    private static final Duration ISSUE_WAIT_MAX = Duration.ofSeconds(20);
+
+    private final UnitOfWork unitOfWork;
+    private final CaptureSenderContext captureSenderContext;
+    private final EpcisStepPlanner epcisStepPlanner;
+    private final EpcisStepSender epcisStepSender;
+    private final CaptureFinisher captureFinisher;
+    private final PartnerStorageQuota partnerStorageQuota;
+    private final CaptureJobRepository captureJobRepository;
+    private final EpcisAnchorRepository epcisAnchorRepository;
+    private final OpenEventRepository openEventRepository;
+    private final EpcisEventRepository epcisEventRepository;
+    private final CursorRepository cursorRepository;
+
+    @Inject
+    CaptureProcessingTask(
+            UnitOfWork unitOfWork,
+            CaptureSenderContext captureSenderContext,
+            EpcisStepPlanner epcisStepPlanner,
+            EpcisStepSender epcisStepSender,
+            CaptureFinisher captureFinisher,
+            PartnerStorageQuota partnerStorageQuota,
+            CaptureJobRepository captureJobRepository,
+            EpcisAnchorRepository epcisAnchorRepository,
+            OpenEventRepository openEventRepository,
+            EpcisEventRepository epcisEventRepository,
+            CursorRepository cursorRepository) {
+        this.unitOfWork = unitOfWork;
+        this.captureSenderContext = captureSenderContext;
+        this.epcisStepPlanner = epcisStepPlanner;
+        this.epcisStepSender = epcisStepSender;
+        this.captureFinisher = captureFinisher;
+        this.partnerStorageQuota = partnerStorageQuota;
+        this.captureJobRepository = captureJobRepository;
+        this.epcisAnchorRepository = epcisAnchorRepository;
+        this.openEventRepository = openEventRepository;
+        this.epcisEventRepository = epcisEventRepository;
+        this.cursorRepository = cursorRepository;
+    }
+
+    @Override
+    public Progress advance(OrganisationId organisation) {
+        Optional<OpenCapture> oldest = unitOfWork.readDatabaseOf(organisation, captureJobRepository::oldestOpen);
+        if (oldest.isEmpty()) {
+            return Progress.IDLE;
+        }
+        OpenCapture capture = oldest.get();
+        captureSenderContext.actAs(organisation, capture.account);
+        try {
+            return work(capture);
+        } catch (OpenCapture.Overtaken e) {
+            return Progress.IDLE;
+        } catch (RuntimeException e) {
+            unitOfWork.inTransaction(() -> {
+                capture.rows().countFailure();
+                return true;
+            });
+            throw e;
+        }
+    }
+
+    private Progress work(OpenCapture capture) {
+        if (!capture.planned && !capture.givenUp) {
+            if (unitOfWork.now() < capture.awaitedUntil && !epcisStepPlanner.areIssued(capture.awaitedBatches)) {
+                return Progress.WAITS_FOR_CHAIN;
+            }
+            try (WorkSlots.Slot memory = awaitMemory(capture)) {
+                plan(capture);
+            }
+            return Progress.ADVANCED;
+        }
+        Progress ofLastWave = epcisStepSender.settle(capture);
+        if (ofLastWave != Progress.IDLE) {
+            return ofLastWave;
+        }
+        boolean stopped = capture.givenUp
+                || (capture.allOrNothing
+                        && unitOfWork.inTransaction(() -> capture.rows().hasErrors()));
+        if (stopped || !epcisStepSender.sendNext(capture)) {
+            try (WorkSlots.Slot memory = awaitMemory(capture)) {
+                finish(capture, stopped);
+            }
+        }
+        return Progress.ADVANCED;
+    }
+
+    /** For a stage that loads all events of the capture. */
+    private WorkSlots.Slot awaitMemory(OpenCapture capture) {
+        long bytes = unitOfWork.inTransaction(() -> capture.rows().pendingBytes());
+        return ReadMemoryBudget.await(bytes * EpcisCaptureService.HEAP_BYTES_PER_BYTE);
+    }
+
+    private void finish(OpenCapture capture, boolean stopped) {
+        List<EventFault> ofPositions = stopped
+                ? List.of()
+                : epcisStepPlanner.addWaypoints(
+                        unitOfWork.inTransaction(() -> capture.rows().withPositions()));
+        capture.change(unitOfWork, rows -> {
+            rows.replaceNotes(ofPositions, unitOfWork.now());
+            store(capture, rows, stopped);
+        });
+        partnerStorageQuota.update(unitOfWork.user().organisation());
+    }
+
+    private void plan(OpenCapture capture) {
+        DuplicateEventFilter arrived = unitOfWork.inTransaction(() -> new DuplicateEventFilter(
+                cursorRepository.height(), openEventRepository, epcisEventRepository, capture.rows()));
+        StepPlan plan = epcisStepPlanner.plan(arrived.toRun, arrived.backlog, capture.allOrNothing);
+        long now = unitOfWork.now();
+        capture.change(unitOfWork, rows -> {
+            if (plan.adoptedBatches().isEmpty()) {
+                rows.addSteps(plan.steps());
+                rows.dropEvents(arrived.repeated);
+                rows.markStoredBefore(arrived.waiting);
+                rows.refuse(arrived.errors, now);
+                rows.hold(plan.holds(), now);
+                rows.markPlanned(arrived.duplicates(), arrived.height);
+            } else {
+                // counted like a failure, because a chain that refuses each issue would keep the capture adopting
+                rows.awaitBatches(plan.adoptedBatches(), now + ISSUE_WAIT_MAX.toMillis());
+            }
+            if (!capture.allOrNothing || !rows.hasErrors()) {
+                rows.warn(plan.warnings(), now);
+            }
+        });
+    }
+
+    private void store(OpenCapture capture, EpcisCaptureRepository rows, boolean stopped) {
+        long now = unitOfWork.now();
+        if (capture.givenUp) {
+            rows.refuse(
+                    List.of(
+                            new EventFault(
+                                    0,
+                                    "epcis.broken",
+                                    "Something broke on our side. Send the document again, and tell the operators if this happens twice.")),
+                    now);
+        }
+        CaptureResult result = new CaptureResult(openEventRepository, capture, rows, now);
+        if (stopped) {
+            result.rollBack();
+        }
+        List<ValidatedEvent> fresh = result.write();
+        if (capture.automatic) {
+            rows.delete();
+        } else if (fresh.isEmpty()) {
+            captureFinisher.end(rows, capture.account);
+        } else {
+            append(capture, fresh, now);
+        }
+    }
+
+    private void append(OpenCapture capture, List<ValidatedEvent> all, long now) {
+        long first = epcisEventRepository.append(
+                all.stream()
+                        .map(event -> new EpcisEventRepository.NewEvent(event, 0))
+                        .toList(),
+                now);
+        EventCommitments commitments = new EventCommitments(unitOfWork.newId());
+        epcisAnchorRepository.insert(first, capture, commitments, all);
+    }
+}

@@ -1,0 +1,7 @@
+package com.jitrace.app.exchange.epcis.format;
+
+/** How a document or an event is written. */
+public enum EpcisSyntax {
+    JSON,
+    XML
+}

@@ -1,7 +1,0 @@
-package com.jitrace.app.exchange.epcis.format;
-
-/** How a document or an event is written. */
-public enum Syntax {
-    JSON,
-    XML
-}

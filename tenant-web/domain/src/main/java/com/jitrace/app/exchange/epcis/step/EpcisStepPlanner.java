@@ -1,0 +1,191 @@
+package com.jitrace.app.exchange.epcis.step;
+
+import com.jitrace.app.exchange.epcis.format.EpcisEvent;
+import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.exchange.epcis.format.ValidatedEvent;
+import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
+import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
+import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the steps of a document's events for the signed-in user. It moves nothing, but adopts the serials that they commission. */
+@ApplicationScoped
+public class EpcisStepPlanner {
+    /** A corrective event that comes without its declaration is compared with so many, of so long ago. */
+    private static final int DECLARATIONS_MAX = 20;
+
+    private static final Duration CORRECTED_WITHIN = Duration.ofDays(7);
+
+    private final UnitOfWork unitOfWork;
+    private final MappingContextFactory mappingContextFactory;
+    private final EpcisStepRecorder epcisStepRecorder;
+    private final EventSerialAdopter eventSerialAdopter;
+    private final EventWaypointRecorder eventWaypointRecorder;
+    private final CapturedEntryRepository capturedEntryRepository;
+    private final EpcisEventRepository epcisEventRepository;
+
+    @Inject
+    EpcisStepPlanner(
+            UnitOfWork unitOfWork,
+            MappingContextFactory mappingContextFactory,
+            EpcisStepRecorder epcisStepRecorder,
+            EventSerialAdopter eventSerialAdopter,
+            EventWaypointRecorder eventWaypointRecorder,
+            CapturedEntryRepository capturedEntryRepository,
+            EpcisEventRepository epcisEventRepository) {
+        this.eventWaypointRecorder = eventWaypointRecorder;
+        this.unitOfWork = unitOfWork;
+        this.mappingContextFactory = mappingContextFactory;
+        this.epcisStepRecorder = epcisStepRecorder;
+        this.eventSerialAdopter = eventSerialAdopter;
+        this.capturedEntryRepository = capturedEntryRepository;
+        this.epcisEventRepository = epcisEventRepository;
+    }
+
+    /**
+     * @param events by their place in the document
+     * @param allOrNothing whether the rules are asked about all steps in advance
+     */
+    public StepPlan plan(Map<Integer, ValidatedEvent> events, CaptureBacklog backlog, boolean allOrNothing) {
+        Set<String> declaredWrong = Stream.concat(
+                        backlog.declaredWrong().stream(),
+                        events.values().stream()
+                                .filter(ValidatedEvent::declaresError)
+                                .map(ValidatedEvent::id))
+                .collect(Collectors.toSet());
+        // each event is read twice, so that only one tree is in memory
+        DocumentOutline outline = new DocumentOutline();
+        events.forEach((place, event) -> outline.add(place, event.event(), !declaredWrong.contains(event.id())));
+        StepPlan plan = new StepPlan(allOrNothing);
+        MappingContext context =
+                mappingContextFactory.open(unitOfWork.user().organisation(), plan, outline, unitOfWork.now());
+        context.goods().unfilled.addAll(backlog.unfilledUnits());
+        eventSerialAdopter.adopt(events, outline, context);
+        if (!plan.adoptedBatches().isEmpty()) {
+            return plan;
+        }
+        LotCorrections lots = new LotCorrections(context, events, outline, earlierDeclarations(context, outline));
+        // later events are taken back first
+        new TreeMap<>(events).descendingMap().forEach((place, event) -> {
+            if (lots.answers(place)) {
+                plan.warnings().add(NoMovementReason.LOT_CORRECTED.of(place));
+            } else if (event.declaresError()) {
+                declare(
+                        new EventMapping(place, event.event(), context, Optional.empty()),
+                        ValidatedEvent.key(event.id(), false),
+                        backlog);
+            } else if (declaredWrong.contains(event.id())) {
+                plan.warnings().add(NoMovementReason.DECLARED_WRONG.of(place));
+            }
+        });
+        for (int place : outline.placesByTime()) {
+            ValidatedEvent event = Objects.requireNonNull(events.get(place));
+            EventMapping mapping = new EventMapping(
+                    place,
+                    event.event(),
+                    context,
+                    Optional.ofNullable(backlog.rests().get(event.key())));
+            if (!lots.map(mapping)) {
+                mapping.map();
+            }
+        }
+        if (allOrNothing) {
+            checkAll(plan);
+        }
+        return plan;
+    }
+
+    private List<ValidatedEvent> earlierDeclarations(MappingContext context, DocumentOutline outline) {
+        return outline.commissioned.isEmpty()
+                ? List.of()
+                : unitOfWork.readDatabaseOf(
+                        context.self(),
+                        () -> epcisEventRepository.declarations(
+                                "commissioning", context.now() - CORRECTED_WITHIN.toMillis(), DECLARATIONS_MAX));
+    }
+
+    /** Stores the positions among these events, once the shipments of their document are recorded. Returns notes and warnings. */
+    public List<EventFault> addWaypoints(Map<Integer, ValidatedEvent> events) {
+        return eventWaypointRecorder.add(events);
+    }
+
+    /** Whether the serials of these {@linkplain StepPlan#adoptedBatches batches} are found now. */
+    public boolean areIssued(List<String> batches) {
+        return batches.stream().allMatch(eventSerialAdopter::isIssued);
+    }
+
+    /** A fault that only follows from an earlier event is no error: its event waits for that one. */
+    private void checkAll(StepPlan plan) {
+        Map<Integer, EventHold> found = epcisStepRecorder.check(plan.steps());
+        Set<Integer> held = plan.holds().stream()
+                .filter(hold -> hold.rest().isEmpty())
+                .map(EventHold::place)
+                .collect(Collectors.toCollection(HashSet::new));
+        for (StepPlan.Planned one : plan.steps()) {
+            EventHold hold = found.get(one.step().place());
+            if (hold != null && held.add(hold.place())) {
+                plan.hold(
+                        hold.refuses() && one.after().stream().anyMatch(held::contains)
+                                ? new EventHold(hold.fault(), EventHold.Cause.EARLIER_EVENT)
+                                : hold);
+            }
+        }
+    }
+
+    /** @param key of the event that is declared wrong */
+    private void declare(EventMapping mapping, String key, CaptureBacklog backlog) {
+        MappingContext context = mapping.context();
+        Optional<String> alone =
+                unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.soleSubmission(key));
+        Optional<String> shared =
+                unitOfWork.readDatabaseOf(context.self(), () -> capturedEntryRepository.sharedSubmissions(key));
+        Act kind = EventActs.of(mapping.event()).orElse(Act.OBSERVE);
+        if (alone.isEmpty() && shared.isEmpty() && backlog.rests().containsKey(key)) {
+            mapping.note(NoMovementReason.DECLARED_WRONG);
+        } else if (alone.isEmpty() && shared.isEmpty()) {
+            mapping.warn(
+                    "epcis.not-corrected",
+                    "The declaration is only noted, because no recent record came from its event.");
+        } else if (kind == Act.PACK || kind == Act.UNPACK) {
+            mapping.mapAs(kind == Act.PACK ? Act.UNPACK : Act.PACK, "");
+        } else if (shared.isPresent()) {
+            mapping.mapAs(Act.CORRECT, EventStep.AMONG + shared.get());
+        } else {
+            correctWhole(mapping, alone.orElseThrow());
+        }
+    }
+
+    /** It needs none of the goods, so it also works for a case that its sale has emptied. */
+    private static void correctWhole(EventMapping mapping, String submission) {
+        MappingContext context = mapping.context();
+        DocumentUnits.Contents named =
+                new EventGoods(context.goods(), Act.CORRECT, mapping.event().epcs(EpcisEvent.EPC_FIELDS)).named;
+        context.plan()
+                .correct(new EventStep(
+                        mapping.place(),
+                        Act.CORRECT,
+                        named.items().stream().map(item -> item.code().value()).toList(),
+                        List.copyOf(named.units()),
+                        submission,
+                        context.place(mapping.event(), named.items()),
+                        context.now(),
+                        DespatchAdvice.NONE,
+                        "",
+                        Map.of(),
+                        true,
+                        false));
+    }
+}

@@ -1,0 +1,312 @@
+package com.jitrace.app.exchange.epcis.step;
+
+import com.jitrace.app.exchange.epcis.format.EventFault;
+import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.MovementRoles;
+import com.jitrace.app.goods.movement.MovementService;
+import com.jitrace.app.goods.movement.command.CorrectGoods;
+import com.jitrace.app.goods.movement.command.CorrectRecord;
+import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.NameLot;
+import com.jitrace.app.goods.movement.step.EventTime;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.VisibleCodeReader;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.assembly.AssemblyService;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Hands the steps of events to the use cases of the console, as the signed-in user. Steps of one act go together, like the rows of a file. */
+@ApplicationScoped
+public class EpcisStepRecorder {
+
+    private static final long JOINED_WITHIN_MILLIS = 60_000;
+
+    /**
+     * Either all steps of a group are in these submissions, or none is recorded and some are held.
+     *
+     * @param warnings of packs
+     */
+    public record Attempt(List<Long> submissions, List<EventHold> holds, List<EventFault> warnings) {
+        static Attempt refused(List<EventHold> holds) {
+            return new Attempt(List.of(), holds, List.of());
+        }
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final MovementService movementService;
+    private final AssemblyService assemblyService;
+    private final VisibleCodeReader visibleCodeReader;
+    private final ReadModelQueries readModelQueries;
+    private final EpcisStepQueries epcisStepQueries;
+    private final MovementRoles movementRoles;
+
+    @Inject
+    EpcisStepRecorder(
+            UnitOfWork unitOfWork,
+            MovementService movementService,
+            AssemblyService assemblyService,
+            VisibleCodeReader visibleCodeReader,
+            ReadModelQueries readModelQueries,
+            EpcisStepQueries epcisStepQueries,
+            MovementRoles movementRoles) {
+        this.readModelQueries = readModelQueries;
+        this.unitOfWork = unitOfWork;
+        this.movementService = movementService;
+        this.assemblyService = assemblyService;
+        this.visibleCodeReader = visibleCodeReader;
+        this.epcisStepQueries = epcisStepQueries;
+        this.movementRoles = movementRoles;
+    }
+
+    /** Divides a wave into what is recorded together. Work at the bench comes first, because not all of it can be checked in advance. */
+    public List<List<EventStep>> groups(List<EventStep> wave) {
+        return List.copyOf(wave.stream()
+                .sorted(Comparator.comparing(step -> !EventActs.isAtBench(step.kind())))
+                .collect(Collectors.groupingBy(
+                        step -> EventActs.isRecordedAlone(step.kind())
+                                ? String.valueOf(step.place())
+                                : step.kind().name(),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values());
+    }
+
+    private boolean isAllowed(EventStep step) {
+        return movementRoles.allow(unitOfWork, step.kind());
+    }
+
+    private static EventHold notAllowed(EventStep step) {
+        return new EventHold(
+                new EventFault(
+                        step.place(),
+                        "epcis.not-allowed",
+                        "Your account may not record the step '" + step.kind().written() + "'."),
+                otherwise(step));
+    }
+
+    private static EventHold.Cause otherwise(EventStep step) {
+        return step.lenient() ? EventHold.Cause.PERSON : EventHold.Cause.REFUSED;
+    }
+
+    private EventHold hold(EventStep step, Refusal refusal) {
+        return isEarly(refusal)
+                ? new EventHold(
+                        step.fault(refusal),
+                        EventHold.Cause.EARLIER_EVENT,
+                        step.kind() == Act.PACK ? step.other() : "",
+                        List.of())
+                : new EventHold(step.fault(refusal), otherwise(step));
+    }
+
+    /** Goods that the sender has had and given away are not waited for: the event would move them when they come back. */
+    private boolean isEarly(Refusal refusal) {
+        return refusal.blocked()
+                .map(blocked -> switch (blocked.why()) {
+                    case NOT_RELEASED, NOT_SENT, TO_RECEIVE -> true;
+                    case NOT_HELD ->
+                        blocked.goods().isItems()
+                                && unitOfWork
+                                        .readDatabaseOf(
+                                                unitOfWork.user().organisation(),
+                                                () -> readModelQueries.state(
+                                                        blocked.goods().ref(),
+                                                        blocked.goods().first()))
+                                        .status()
+                                        .isEmpty();
+                    default -> false;
+                })
+                .orElseGet(() ->
+                        Set.of("capture.unknown-unit", CorrectGoods.NO_SHIPMENT).contains(refusal.code()));
+    }
+
+    /** Checks all steps of a document as one list; the holds by the place of their event. */
+    Map<Integer, EventHold> check(List<StepPlan.Planned> document) {
+        Map<Act, Boolean> acts = new EnumMap<>(Act.class);
+        Predicate<EventStep> isAllowed = step -> acts.computeIfAbsent(step.kind(), act -> isAllowed(step));
+        List<EventStep> allowed = document.stream()
+                .sorted(Comparator.comparingInt(StepPlan.Planned::wave)
+                        .thenComparing(one -> one.step().kind()))
+                .map(StepPlan.Planned::step)
+                .filter(isAllowed)
+                .toList();
+        return Stream.concat(
+                        document.stream()
+                                .filter(one -> !isAllowed.test(one.step())
+                                        || (one.wave() == 0 && one.step().kind() == Act.ASSEMBLE))
+                                .flatMap(one -> isAllowed.test(one.step())
+                                        ? againstAssembly(one.step())
+                                        : Stream.of(notAllowed(one.step()))),
+                        allowed.isEmpty()
+                                ? Stream.empty()
+                                : refused(allowed, JoinedReleases.check(steps(allowed), movementService::check))
+                                        .stream())
+                .collect(Collectors.toMap(EventHold::place, hold -> hold, (first, later) -> first));
+    }
+
+    private Stream<EventHold> againstAssembly(EventStep step) {
+        return assemblyService.compare(scanned(step), false).refusals().stream()
+                .limit(1)
+                .map(refusal -> hold(step, refusal));
+    }
+
+    /** The submissions are written by its last transaction, which a caller can hold open with a {@link com.jitrace.app.organisation.tenancy.LateCommit}. */
+    public Attempt record(List<EventStep> group) {
+        EventStep first = group.getFirst();
+        if (!isAllowed(first)) {
+            return Attempt.refused(
+                    group.stream().map(EpcisStepRecorder::notAllowed).toList());
+        }
+        if (EventActs.isRecordedAlone(first.kind())) {
+            return attempt(group, recordAlone(first), waiting -> Map.of(first.place(), waiting.findings()));
+        }
+        CheckedSteps checked = JoinedReleases.check(steps(group), movementService::check);
+        return checked.refused().isEmpty()
+                ? attempt(
+                        group,
+                        movementService.record(checked, write -> write.get()),
+                        waiting -> checked.findingsByRow())
+                : Attempt.refused(refused(group, checked));
+    }
+
+    private RecordingResult recordAlone(EventStep step) {
+        return switch (step.kind()) {
+            case ASSEMBLE -> assemblyService.assemble(scanned(step), false, step.where());
+            case DISASSEMBLE -> assemblyService.takeOut(scanned(step), step.where());
+            case DESTROY -> assemblyService.scrap(step.names(), "", step.where());
+            default -> movementService.record(correction(step));
+        };
+    }
+
+    private Attempt attempt(
+            List<EventStep> group,
+            RecordingResult recorded,
+            Function<RecordingResult.Waiting, Map<Integer, List<PackFinding>>> findings) {
+        return switch (recorded) {
+            case RecordingResult.Waiting waiting ->
+                new Attempt(waiting.outboxIds(), List.of(), warnings(findings.apply(waiting)));
+            case RecordingResult.NotRecorded not ->
+                Attempt.refused(group.stream()
+                        .map(step -> hold(step, not.refusals().getFirst()))
+                        .toList());
+        };
+    }
+
+    private static List<EventFault> warnings(Map<Integer, List<PackFinding>> findings) {
+        List<EventFault> warnings = new ArrayList<>();
+        findings.forEach((place, found) -> found.forEach(
+                one -> warnings.add(new EventFault(place, one.code(), one.text().english()))));
+        return warnings;
+    }
+
+    private List<EventHold> refused(List<EventStep> steps, CheckedSteps checked) {
+        Map<Integer, CheckedSteps.RefusedStep> refused = checked.refusals();
+        return steps.stream()
+                .filter(step -> !EventActs.isRecordedAlone(step.kind()))
+                .flatMap(step -> Stream.ofNullable(refused.get(step.place())).map(why -> hold(step, why.refusal())))
+                .toList();
+    }
+
+    private static AssemblyService.Scanned scanned(EventStep step) {
+        return new AssemblyService.Scanned(step.other(), step.names(), List.of());
+    }
+
+    private MovementCommand correction(EventStep step) {
+        if (step.other().startsWith(EventStep.TO_LOT)) {
+            return new NameLot(
+                    new Selection.Found(List.copyOf(items(List.of(step)).values()), List.of()),
+                    step.other().substring(EventStep.TO_LOT.length()),
+                    step.days());
+        } else if (!step.other().isEmpty() && !step.other().startsWith(EventStep.AMONG)) {
+            return new CorrectRecord(Long.parseLong(step.other()), step.where());
+        }
+        return new CorrectGoods(
+                new Selection.Found(List.copyOf(items(List.of(step)).values()), step.units()),
+                Stream.of(step.other().split(" ", -1))
+                        .skip(1)
+                        .map(Long::valueOf)
+                        .toList(),
+                step.at() + JOINED_WITHIN_MILLIS,
+                step.where());
+    }
+
+    private List<Step> steps(List<EventStep> events) {
+        long now = unitOfWork.now();
+        Map<Code, IssuedItem> items = items(events);
+        Map<Long, Long> lastOfMinute = events.stream()
+                .collect(Collectors.toMap(step -> step.at() / JOINED_WITHIN_MILLIS, EventStep::at, Math::max));
+        List<Step> steps = new ArrayList<>();
+        for (EventStep event : events) {
+            Optional<Long> at = Optional.ofNullable(lastOfMinute.get(event.at() / JOINED_WITHIN_MILLIS))
+                    .filter(time -> EventTime.isRecent(time, now));
+            List<IssuedItem> named = event.allCodes()
+                    .flatMap(code -> Stream.ofNullable(items.get(code)))
+                    .toList();
+            // each product has a lot of its own under the event's number
+            Collection<List<IssuedItem>> parts = event.kind() == Act.RELEASE && !named.isEmpty()
+                    ? named.stream()
+                            .collect(Collectors.groupingBy(IssuedItem::productId))
+                            .values()
+                    : List.of(named);
+            parts.forEach(some -> steps.add(new Step(
+                    event.place(),
+                    event.action(),
+                    new Selection.Found(some, event.units()),
+                    event.where(),
+                    at,
+                    event.values())));
+        }
+        return steps;
+    }
+
+    private Map<Code, IssuedItem> items(List<EventStep> steps) {
+        return visibleCodeReader.locate(
+                unitOfWork.user().organisation(),
+                steps.stream().flatMap(EventStep::allCodes).toList());
+    }
+
+    /** The steps of which these certified entries moved any goods. */
+    public List<EventStep> movedBy(List<EventStep> steps, List<String> entries) {
+        Map<Code, IssuedItem> items = items(steps);
+        return unitOfWork.inTransaction(() -> {
+            Map<String, BitSet> moved = new HashMap<>();
+            epcisStepQueries
+                    .itemsMovedBy(entries)
+                    .forEach(some -> moved.computeIfAbsent(some.ref(), ref -> new BitSet())
+                            .set(some.first(), some.last() + 1));
+            Set<String> units = Set.copyOf(epcisStepQueries.unitsMovedBy(entries));
+            return steps.stream()
+                    .filter(step -> step.units().stream().anyMatch(units::contains)
+                            || step.codes().stream()
+                                    .map(Code::new)
+                                    .map(items::get)
+                                    .anyMatch(item -> item != null
+                                            && moved.getOrDefault(item.ref(), new BitSet())
+                                                    .get(item.index())))
+                    .toList();
+        });
+    }
+}

@@ -1,0 +1,96 @@
+package com.jitrace.app.exchange.epcis.step;
+
+import com.jitrace.app.goods.adoption.AdoptionQueries;
+import com.jitrace.app.goods.adoption.SerialPermitRepository;
+import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.goods.movement.PartnerGoodsQueries;
+import com.jitrace.app.goods.serial.AuthorisedMakers;
+import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.organisation.site.SiteRepository;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.PartyScope;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Looks up the goods, places and partners that the events of a document name. */
+@ApplicationScoped
+class MappingContextFactory {
+    private final Databases databases;
+    private final OrganisationDirectory organisationDirectory;
+    private final EventGoodsFinder eventGoodsFinder;
+    private final PartnerLookup partnerLookup;
+    private final ReadModelQueries readModelQueries;
+    private final PartnerGoodsQueries partnerGoods;
+    private final SiteRepository siteRepository;
+    private final OutsideCustomerRepository outsideCustomerRepository;
+    private final AdoptionQueries adoptionQueries;
+    private final SerialPermitRepository serialPermitRepository;
+    private final ProductRepository productRepository;
+
+    @Inject
+    MappingContextFactory(
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            EventGoodsFinder eventGoodsFinder,
+            PartnerLookup partnerLookup,
+            ReadModelQueries readModelQueries,
+            PartnerGoodsQueries partnerGoods,
+            SiteRepository siteRepository,
+            OutsideCustomerRepository outsideCustomerRepository,
+            AdoptionQueries adoptionQueries,
+            SerialPermitRepository serialPermitRepository,
+            ProductRepository productRepository) {
+        this.partnerGoods = partnerGoods;
+        this.databases = databases;
+        this.organisationDirectory = organisationDirectory;
+        this.eventGoodsFinder = eventGoodsFinder;
+        this.partnerLookup = partnerLookup;
+        this.readModelQueries = readModelQueries;
+        this.siteRepository = siteRepository;
+        this.outsideCustomerRepository = outsideCustomerRepository;
+        this.adoptionQueries = adoptionQueries;
+        this.serialPermitRepository = serialPermitRepository;
+        this.productRepository = productRepository;
+    }
+
+    MappingContext open(OrganisationId self, StepPlan plan, DocumentOutline outline, long now) {
+        TradeDirectory directory = new TradeDirectory(
+                siteRepository, productRepository, databases, organisationDirectory, partnerLookup, self);
+        BrandSerials serials = BrandSerials.read(
+                adoptionQueries,
+                serialPermitRepository,
+                databases,
+                directory.brands().stream()
+                        .flatMap(brand -> organisationDirectory.find(brand).stream())
+                        .toList());
+        Map<String, Boolean> routes = new HashMap<>();
+        Map<String, Boolean> silent = new HashMap<>();
+        return new MappingContext(
+                self,
+                plan,
+                directory,
+                eventGoodsFinder.of(self, outline, serials, plan),
+                item -> databases.readOnly(item.brand(), () -> readModelQueries.state(item.ref(), item.index())),
+                new AuthorisedMakers(databases.readOnly(self, readModelQueries::authorisations), now),
+                Set.copyOf(databases.readOnly(self, () -> outsideCustomerRepository.all())),
+                (brand, to) -> routes.computeIfAbsent(
+                        brand.value() + to,
+                        route -> partnerLookup.mayShip(
+                                organisationDirectory
+                                        .findParty(self, brand, PartyScope.NOT_DECLINED)
+                                        .orElseThrow(),
+                                to)),
+                party -> silent.computeIfAbsent(
+                        party,
+                        one -> !databases
+                                .readOnly(self, () -> partnerGoods.silentAmong(List.of(one)))
+                                .isEmpty()));
+    }
+}

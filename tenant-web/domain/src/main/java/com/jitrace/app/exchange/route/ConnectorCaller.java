@@ -1,0 +1,88 @@
+package com.jitrace.app.exchange.route;
+
+import com.jitrace.app.extension.ConnectorDescription;
+import com.jitrace.app.extension.InstalledConnectors;
+import com.jitrace.app.limit.ReadMemoryBudget;
+import com.jitrace.app.limit.WorkSlots;
+import com.jitrace.spi.connector.Connector;
+import com.jitrace.spi.connector.ConnectorSetting;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Calls a route's connector, which gets only the settings that it has declared. */
+@ApplicationScoped
+public class ConnectorCaller {
+    private static final int HEAP_BYTES_PER_BYTE = 64;
+
+    /** The shipped connectors stop before they take more. */
+    private static final long HEAP_BYTES_MAX = 96L << 20;
+
+    private final InstalledConnectors connectors;
+
+    @Inject
+    ConnectorCaller(InstalledConnectors connectors) {
+        this.connectors = connectors;
+    }
+
+    public boolean is(Route route, Class<? extends Connector> kind) {
+        return described(route.connector()).anyMatch(connector -> connector.is(kind));
+    }
+
+    /** @throws RouteException with the connector's own sentence, or if it is broken */
+    public <C extends Connector, T> T call(Route route, Class<C> kind, BiFunction<C, Map<String, String>, T> call) {
+        return call(route.connector(), route::setting, kind, call);
+    }
+
+    /** The same for a call that parses a file or an answer of so many bytes; throws {@link com.jitrace.app.limit.NoFreeSlotException}. */
+    public <C extends Connector, T> T read(
+            Route route, Class<C> kind, int bytes, BiFunction<C, Map<String, String>, T> call) {
+        try (WorkSlots.Slot memory =
+                ReadMemoryBudget.reserve(Math.min(HEAP_BYTES_MAX, (long) bytes * HEAP_BYTES_PER_BYTE))) {
+            return call(route, kind, call);
+        }
+    }
+
+    /** What the connector says against these settings. */
+    Optional<RouteFault> settingsFault(RouteForm form) {
+        try {
+            described(form.connector())
+                    .forEach(known -> call(known.id(), form::setting, Connector.class, (connector, settings) -> {
+                        connector.checkSettings(settings);
+                        return true;
+                    }));
+            return Optional.empty();
+        } catch (RouteException e) {
+            return Optional.of(e.fault());
+        }
+    }
+
+    private <C extends Connector, T> T call(
+            String connectorId,
+            UnaryOperator<String> values,
+            Class<C> kind,
+            BiFunction<C, Map<String, String>, T> call) {
+        Map<String, String> settings = described(connectorId)
+                .flatMap(connector -> connector.settings().stream())
+                .map(ConnectorSetting::id)
+                .distinct()
+                .collect(Collectors.toMap(id -> id, values));
+        InstalledConnectors.Outcome<T> outcome =
+                connectors.call(connectorId, kind, connector -> call.apply(connector, settings));
+        return switch (outcome) {
+            case InstalledConnectors.Returned<T> returned -> returned.value();
+            case InstalledConnectors.Rejected<T> rejected ->
+                throw new RouteException(RouteFault.worded(rejected.code(), rejected.why()));
+            case InstalledConnectors.Broken<T> broken -> throw new RouteException("routes.connector-broken");
+        };
+    }
+
+    private Stream<ConnectorDescription> described(String id) {
+        return connectors.all().stream().filter(connector -> connector.id().equals(id));
+    }
+}

@@ -1,0 +1,92 @@
+package com.jitrace.app.exchange.route;
+
+import com.jitrace.app.organisation.account.ApiKeyAuthenticator;
+import com.jitrace.app.organisation.account.ApiKeyScope;
+import com.jitrace.app.organisation.account.ApiKeyService;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.KeyRequest;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.WorkOrigin;
+import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.GrantorQueries;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Lets a route work in the name of its API key, so that it can do no more than the key, and ends with it. */
+@ApplicationScoped
+public class RouteApiKeyService {
+    private final ApiKeyService apiKeyService;
+    private final ApiKeyAuthenticator apiKeyAuthenticator;
+    private final GrantorQueries grantorQueries;
+    private final CurrentUser user;
+    private final Databases databases;
+    private final RouteRepository routeRepository;
+
+    @Inject
+    RouteApiKeyService(
+            ApiKeyService apiKeyService,
+            ApiKeyAuthenticator apiKeyAuthenticator,
+            GrantorQueries grantorQueries,
+            CurrentUser user,
+            Databases databases,
+            RouteRepository routeRepository) {
+        this.apiKeyService = apiKeyService;
+        this.apiKeyAuthenticator = apiKeyAuthenticator;
+        this.grantorQueries = grantorQueries;
+        this.user = user;
+        this.databases = databases;
+        this.routeRepository = routeRepository;
+    }
+
+    /** Makes the key's holder the user of this request context. */
+    public void actFor(OrganisationId organisation, Route route) {
+        String key = apiKeyAuthenticator.newestSuccessor(route.key());
+        SignedIn who = apiKeyAuthenticator
+                .holderById(key)
+                .map(ApiKeyAuthenticator.KeyHolder::who)
+                .filter(one -> one.organisation().equals(organisation))
+                .orElseThrow(() -> new RouteException("routes.key-ended"));
+        if (!grantorQueries.holds(route.grantor())) {
+            throw new RouteException("routes.access-ended");
+        }
+        if (!key.equals(route.key())) {
+            databases.inTransaction(organisation, () -> {
+                routeRepository.replaceKey(route.id(), route.key(), key);
+                return true;
+            });
+        }
+        // a route can try again, so it is refused while the network stands still
+        user.actAs(who, WorkOrigin.REQUEST);
+    }
+
+    Grantor grantor() {
+        return grantorQueries.required(user.required());
+    }
+
+    /** The signed-in person's keys that a route of this kind can have. */
+    public List<ApiKeyService.Key> usable(RouteKind kind) {
+        return apiKeyService.own().stream()
+                .filter(key -> key.state() == ApiKeyService.State.VALID
+                        && (key.scopes().contains(ApiKeyScope.ALL)
+                                || key.scopes().contains(kind.scope())))
+                .toList();
+    }
+
+    /** The id of the chosen key or of a new one, whose secret nobody learns; empty if the person cannot have it. */
+    Optional<String> choose(RouteKind kind, RouteForm form) {
+        if (!form.key().isEmpty()) {
+            return usable(kind).stream()
+                    .map(ApiKeyService.Key::id)
+                    .filter(form.key()::equals)
+                    .findFirst();
+        }
+        return apiKeyService
+                .create(new KeyRequest(form.name(), Set.of(kind.scope()), KeyRequest.VALID_MAX))
+                .flatMap(apiKeyAuthenticator::idOf);
+    }
+}

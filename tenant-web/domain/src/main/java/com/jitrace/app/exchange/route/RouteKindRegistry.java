@@ -1,0 +1,132 @@
+package com.jitrace.app.exchange.route;
+
+import com.jitrace.app.exchange.route.RouteField.Input;
+import com.jitrace.app.exchange.route.RouteKind.Work;
+import com.jitrace.app.extension.ConnectorDescription;
+import com.jitrace.app.extension.InstalledConnectors;
+import com.jitrace.app.goods.movement.step.TableAct;
+import com.jitrace.app.text.BilingualText;
+import com.jitrace.spi.connector.FileConnector;
+import com.jitrace.spi.connector.HookConnector;
+import com.jitrace.spi.connector.PollConnector;
+import com.jitrace.spi.connector.ShopConnector;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The kinds of route: those of the installed connectors, and tables and EPCIS, which the platform reads and writes itself. */
+@ApplicationScoped
+public class RouteKindRegistry {
+    private static final RouteField ADDRESS = RouteField.mandatory("address", Input.LINE);
+    private static final RouteField ON_FAULT = RouteField.choice("on-fault", List.of("nothing", "rest"));
+
+    private final List<RouteKind> kinds = new ArrayList<>();
+
+    @Inject
+    RouteKindRegistry(InstalledConnectors connectors) {
+        List<RoutePlace> in = List.of(RoutePlace.FOLDER, RoutePlace.SFTP, RoutePlace.HOOK);
+        List<RoutePlace> out = List.of(RoutePlace.FOLDER, RoutePlace.SFTP);
+        addOwn(
+                "tables-in",
+                Work.TABLES_IN,
+                in,
+                RouteField.choice("act", TableAct.allWritten()),
+                ON_FAULT,
+                RouteField.optional("ignore", Input.LINE));
+        addOwn(
+                "tables-out",
+                Work.TABLES_OUT,
+                out,
+                RouteField.choice("table", List.of("movements", "stock")),
+                RouteField.choice("format", List.of("csv", "xlsx")));
+        addOwn("epcis-in", Work.EPCIS_IN, in, ON_FAULT);
+        addOwn("epcis-out", Work.EPCIS_OUT, out, RouteField.choice("format", List.of("json", "xml")));
+        for (ConnectorDescription connector : connectors.all()) {
+            Stream.of(RoutePlace.values())
+                    .filter(place -> serves(connector, place))
+                    .forEach(place -> add(connector, place));
+        }
+    }
+
+    List<RouteKind> all() {
+        return List.copyOf(kinds);
+    }
+
+    /** @throws RouteException if the operator has removed its connector */
+    public RouteKind of(Route route) {
+        return kinds.stream()
+                .filter(kind -> kind.connector().equals(route.connector()) && kind.place() == route.place())
+                .findFirst()
+                .orElseThrow(() -> new RouteException("routes.no-connector", route.connector()));
+    }
+
+    private static boolean serves(ConnectorDescription connector, RoutePlace place) {
+        return switch (place) {
+            case FOLDER, SFTP -> connector.is(FileConnector.class);
+            case HTTP -> connector.is(PollConnector.class);
+            case HOOK -> connector.is(FileConnector.class) || connector.is(HookConnector.class);
+        };
+    }
+
+    private void addOwn(String id, Work work, List<RoutePlace> places, RouteField... own) {
+        for (RoutePlace place : places) {
+            kinds.add(new RouteKind(
+                    id,
+                    place,
+                    BilingualText.of("routes.name." + id),
+                    BilingualText.of("routes.help." + id),
+                    work,
+                    Stream.concat(fieldsOf(place).stream(), Stream.of(own)).toList()));
+        }
+    }
+
+    private void add(ConnectorDescription connector, RoutePlace place) {
+        boolean shop = connector.is(ShopConnector.class);
+        List<RouteField> fields = new ArrayList<>();
+        if (place == RoutePlace.HTTP || shop) {
+            fields.add(ADDRESS);
+        }
+        connector
+                .settings()
+                .forEach(one -> fields.add(new RouteField(
+                        one.id(),
+                        connector.text(one.id()),
+                        one.secret() ? Input.SECRET : Input.LINE,
+                        one.required(),
+                        List.of())));
+        if (place != RoutePlace.HOOK || !connector.is(HookConnector.class)) {
+            fields.addAll(fieldsOf(place));
+        } else if (connector.is(PollConnector.class) && shop) {
+            fields.addAll(fieldsOf(RoutePlace.HTTP));
+        }
+        fields.addAll(
+                shop
+                        ? List.of(RouteField.optional("products", Input.PAIRS))
+                        : List.of(
+                                RouteField.optional("region", Input.LINE),
+                                RouteField.optional("partners", Input.PAIRS)));
+        kinds.add(new RouteKind(
+                connector.id(),
+                place,
+                connector.text("name"),
+                connector.text("help"),
+                shop ? Work.ORDERS : Work.DELIVERIES,
+                List.copyOf(fields)));
+    }
+
+    private static List<RouteField> fieldsOf(RoutePlace place) {
+        return switch (place) {
+            case FOLDER -> List.of();
+            case SFTP ->
+                List.of(
+                        RouteField.mandatory("sftp-address", Input.LINE),
+                        RouteField.optional("sftp-host-key", Input.LINE),
+                        RouteField.optional("sftp-password", Input.SECRET),
+                        RouteField.optional("sftp-private-key", Input.SECRET_LINES));
+            case HTTP -> List.of(RouteField.optional("since", Input.LINE));
+            case HOOK -> List.of(RouteField.mandatory("hook-secret", Input.SECRET));
+        };
+    }
+}

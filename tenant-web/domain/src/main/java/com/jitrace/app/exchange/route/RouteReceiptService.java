@@ -1,0 +1,93 @@
+package com.jitrace.app.exchange.route;
+
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Gives each document of the current user's organisation one receipt, and publishes those that need a person. */
+@ApplicationScoped
+public class RouteReceiptService {
+    private static final int QUEUED_MAX = 10_000;
+
+    private final UnitOfWork unitOfWork;
+    private final EventPublisher eventPublisher;
+    private final RouteReceiptRepository routeReceiptRepository;
+    private final RouteRepository routeRepository;
+
+    @Inject
+    RouteReceiptService(
+            UnitOfWork unitOfWork,
+            EventPublisher eventPublisher,
+            RouteReceiptRepository routeReceiptRepository,
+            RouteRepository routeRepository) {
+        this.unitOfWork = unitOfWork;
+        this.eventPublisher = eventPublisher;
+        this.routeReceiptRepository = routeReceiptRepository;
+        this.routeRepository = routeRepository;
+    }
+
+    public Optional<RouteReceipt> find(String id) {
+        return unitOfWork.inTransaction(() -> findInTransaction(id));
+    }
+
+    public Optional<RouteReceipt> findInTransaction(String id) {
+        return routeReceiptRepository.find(id);
+    }
+
+    /** Leaves the document to the next run; the caller has locked the route. */
+    public RouteReceipt queue(Route route, RouteDocument document) {
+        if (routeReceiptRepository.countQueued(route.id()) >= QUEUED_MAX) {
+            throw new RouteException("routes.queue-full", QUEUED_MAX);
+        }
+        return replace(route, document, DocumentResult.of(DocumentResult.State.QUEUED, 0, List.of()));
+    }
+
+    /** Some of the route's receipts in this state. */
+    public List<RouteReceipt> inState(Route route, DocumentResult.State state) {
+        return unitOfWork.inTransaction(() -> routeReceiptRepository.inState(route.id(), state));
+    }
+
+    /** Some that are open, and some of EPCIS documents that may have gone on since. */
+    public List<RouteReceipt> unsettled(Route route) {
+        return unitOfWork.inTransaction(() -> routeReceiptRepository.unsettled(route.id()));
+    }
+
+    public RouteReceipt issue(Route route, RouteDocument document, DocumentResult outcome) {
+        return unitOfWork.inTransaction(() -> issue(route, document, () -> outcome));
+    }
+
+    /** Does the work unless the document has its answer; work and receipt are one transaction, which must begin with this call. */
+    public RouteReceipt issue(Route route, RouteDocument document, Supplier<DocumentResult> work) {
+        routeRepository.lock(route.id());
+        return routeReceiptRepository
+                .find(document.id())
+                .filter(earlier -> earlier.answers(document))
+                .orElseGet(() -> replace(route, document, work.get()));
+    }
+
+    /** Writes the receipt whether or not there is one; the caller has {@linkplain RouteRepository#lock locked} the route. */
+    public RouteReceipt replace(Route route, RouteDocument document, DocumentResult outcome) {
+        RouteReceipt receipt = new RouteReceipt(route.id(), document, outcome, unitOfWork.now());
+        routeReceiptRepository.write(receipt);
+        boolean rowsLeftOut = outcome.state() == DocumentResult.State.RECORDED
+                && outcome.faults().stream().anyMatch(fault -> fault.line() > 0);
+        if (outcome.state() == DocumentResult.State.FAILED || rowsLeftOut) {
+            report(route, document.name(), outcome.faults());
+        }
+        return receipt;
+    }
+
+    /** @param document its name, or "" when the route itself fails */
+    public void report(Route route, String document, List<RouteFault> faults) {
+        eventPublisher.publish(new ExchangeFailed(
+                unitOfWork.newId(),
+                route.id(),
+                route.name(),
+                document,
+                faults.stream().map(RouteFault::code).distinct().toList()));
+    }
+}

@@ -1,0 +1,64 @@
+package com.jitrace.app.exchange.route;
+
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Stores a route with its secret settings wrapped by the organisation's key, and opens them. */
+@ApplicationScoped
+public class RouteSecretStore {
+    private static final String KIND = "route settings";
+
+    private final Databases databases;
+    private final Keyring keyring;
+    private final Clock clock;
+    private final RouteRepository routeRepository;
+
+    @Inject
+    RouteSecretStore(Databases databases, Keyring keyring, Clock clock, RouteRepository routeRepository) {
+        this.databases = databases;
+        this.keyring = keyring;
+        this.clock = clock;
+        this.routeRepository = routeRepository;
+    }
+
+    public Route open(OrganisationId organisation, Route route) {
+        // read together, so that a new secret is never sent to the address that it replaces
+        return databases
+                .inTransaction(
+                        organisation,
+                        () -> routeRepository.settingsAndKey(route.id()).map(stored -> {
+                            Map<String, String> all = new HashMap<>(RouteJson.texts(stored.getKey()));
+                            all.putAll(RouteJson.texts(new String(
+                                    keyring.unwrapSecret(organisation, KIND, route.id(), stored.getValue()),
+                                    StandardCharsets.UTF_8)));
+                            return new Route(
+                                    route.id(),
+                                    route.name(),
+                                    route.connector(),
+                                    route.place(),
+                                    Map.copyOf(all),
+                                    route.key(),
+                                    route.grantor(),
+                                    route.everyMinutes(),
+                                    route.state());
+                        }))
+                .orElseThrow(() -> new RouteException("routes.gone"));
+    }
+
+    void save(String id, RouteKind kind, RouteForm form) {
+        Map<String, String> plain = new TreeMap<>();
+        Map<String, String> secret = new TreeMap<>();
+        kind.fields().forEach(field -> (field.isSecret() ? secret : plain).put(field.id(), form.setting(field.id())));
+        byte[] wrapped = keyring.wrapSecret(
+                databases.workingFor(), KIND, id, RouteJson.write(secret).getBytes(StandardCharsets.UTF_8));
+        routeRepository.save(id, form.with(form.key(), plain), wrapped, clock.millis());
+    }
+}

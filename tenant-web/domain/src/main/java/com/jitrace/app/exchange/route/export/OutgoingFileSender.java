@@ -1,0 +1,126 @@
+package com.jitrace.app.exchange.route.export;
+
+import com.jitrace.app.exchange.route.DocumentResult;
+import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.RouteDocument;
+import com.jitrace.app.exchange.route.RouteException;
+import com.jitrace.app.exchange.route.RouteJson;
+import com.jitrace.app.exchange.route.RouteKind;
+import com.jitrace.app.exchange.route.RouteReceiptService;
+import com.jitrace.app.exchange.route.RouteRepository;
+import com.jitrace.app.exchange.route.transport.RouteFiles;
+import com.jitrace.app.exchange.route.transport.RouteFolderOpener;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Delivers an outgoing route's next file. It is stored together with the new cursor before it is written, so after a crash the receiver gets the
+ * same bytes under the same name.
+ */
+@ApplicationScoped
+public class OutgoingFileSender {
+    static final int UNCOLLECTED_MAX = 1_000;
+
+    private static final String MANIFEST = ".manifest.json";
+
+    /** @param files the number of the route's last file */
+    public record ExportProgress(long files, String cursor) {}
+
+    private final UnitOfWork unitOfWork;
+    private final TableFileQueries tableFileQueries;
+    private final EventExportService eventExportService;
+    private final RouteFolderOpener routeFolderOpener;
+    private final RouteReceiptService routeReceiptService;
+    private final RouteRepository routeRepository;
+    private final RouteFileRepository routeFileRepository;
+
+    @Inject
+    OutgoingFileSender(
+            UnitOfWork unitOfWork,
+            TableFileQueries tableFileQueries,
+            EventExportService eventExportService,
+            RouteFolderOpener routeFolderOpener,
+            RouteReceiptService routeReceiptService,
+            RouteRepository routeRepository,
+            RouteFileRepository routeFileRepository) {
+        this.unitOfWork = unitOfWork;
+        this.tableFileQueries = tableFileQueries;
+        this.eventExportService = eventExportService;
+        this.routeFolderOpener = routeFolderOpener;
+        this.routeReceiptService = routeReceiptService;
+        this.routeRepository = routeRepository;
+        this.routeFileRepository = routeFileRepository;
+    }
+
+    /** Returns whether more may be waiting. It opens the place in any case, so that a wrong address shows before there is something to send. */
+    public boolean sendNext(Route route, RouteKind kind) {
+        Optional<OutgoingFile> left = unitOfWork.inTransaction(() -> routeFileRepository.undelivered(route));
+        ExportProgress progress = route.state().progress().isEmpty()
+                ? new ExportProgress(0, "")
+                : RouteJson.read(route.state().progress(), ExportProgress.class);
+        Optional<OutgoingFile.Next> next = left.isPresent() ? Optional.empty() : next(route, kind, progress.cursor());
+        Optional<OutgoingFile> file =
+                next.map(one -> keep(route, one, progress.files())).or(() -> left);
+        routeFolderOpener.open(route, files -> write(files, file));
+        file.ifPresent(sent -> noteSent(route, sent));
+        return next.map(OutgoingFile.Next::more).orElse(left.isPresent());
+    }
+
+    private static boolean write(RouteFiles files, Optional<OutgoingFile> file) throws IOException {
+        if (files.list(RouteFiles.Tray.OUT).stream()
+                        .filter(one -> !one.name().endsWith(MANIFEST))
+                        .count()
+                >= UNCOLLECTED_MAX) {
+            throw new RouteException("routes.uncollected", UNCOLLECTED_MAX);
+        }
+        if (file.isPresent()) {
+            files.write(
+                    RouteFiles.Tray.OUT,
+                    file.get().name() + MANIFEST,
+                    file.get().manifest());
+            files.write(RouteFiles.Tray.OUT, file.get().name(), file.get().content());
+        }
+        return true;
+    }
+
+    private OutgoingFile keep(Route route, OutgoingFile.Next next, long last) {
+        return unitOfWork.inTransaction(() -> {
+            long number = routeRepository.fileNumberAfter(route.id(), last);
+            // the route's id keeps apart the files of two routes to one folder
+            String name =
+                    next.file().name().replace(".", String.format(Locale.ROOT, "-%.8s-%08d.", route.id(), number));
+            OutgoingFile file =
+                    new OutgoingFile(name, next.file().count(), next.file().content());
+            routeRepository.keepProgress(route, RouteJson.write(new ExportProgress(number, next.cursor())));
+            routeFileRepository.keep(file, route);
+            return file;
+        });
+    }
+
+    private Optional<OutgoingFile.Next> next(Route route, RouteKind kind, String cursor) {
+        String format = route.setting("format");
+        if (kind.work() == RouteKind.Work.TABLES_OUT) {
+            return route.setting("table").equals("stock")
+                    ? tableFileQueries.stock(cursor, format)
+                    : tableFileQueries.movements(cursor, format);
+        }
+        return eventExportService.after(cursor, format);
+    }
+
+    private void noteSent(Route route, OutgoingFile file) {
+        String id = route.receiptId(file.name());
+        unitOfWork.inTransaction(() -> {
+            routeRepository.lock(route.id());
+            routeFileRepository.forget(file, route);
+            return routeReceiptService.replace(
+                    route,
+                    new RouteDocument(id, file.name(), id, ""),
+                    DocumentResult.of(DocumentResult.State.SENT, file.count(), List.of()));
+        });
+    }
+}

@@ -1,0 +1,127 @@
+package com.jitrace.app.exchange.route.intake;
+
+import com.jitrace.app.exchange.route.DocumentResult;
+import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.RouteDocument;
+import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.RouteReceipt;
+import com.jitrace.app.exchange.route.RouteReceiptService;
+import com.jitrace.app.exchange.route.goods.LabelLookup;
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.MovementService;
+import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.spi.connector.TradeDocument;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Records a delivery as a shipment, whole or not at all, in one transaction with its receipt. */
+@ApplicationScoped
+class DeliveryShipmentRecorder {
+    private final LabelLookup labels;
+    private final DeliveryCustomerFinder deliveryCustomerFinder;
+    private final MovementService movementService;
+    private final RouteReceiptService routeReceiptService;
+    private final DeliveryLabelFinder deliveryLabelFinder;
+
+    @Inject
+    DeliveryShipmentRecorder(
+            LabelLookup labels,
+            DeliveryCustomerFinder deliveryCustomerFinder,
+            MovementService movementService,
+            RouteReceiptService routeReceiptService,
+            DeliveryLabelFinder deliveryLabelFinder) {
+        this.deliveryLabelFinder = deliveryLabelFinder;
+        this.labels = labels;
+        this.deliveryCustomerFinder = deliveryCustomerFinder;
+        this.movementService = movementService;
+        this.routeReceiptService = routeReceiptService;
+    }
+
+    RouteReceipt ship(Route route, RouteDocument document, TradeDocument.Delivery delivery) {
+        DeliveryLabelFinder.Contents contents = deliveryLabelFinder.of(delivery);
+        List<String> meant = contents.labels();
+        if (meant.isEmpty()) {
+            return routeReceiptService.issue(
+                    route, document, DocumentResult.of(DocumentResult.State.SKIPPED, 0, contents.leftOut()));
+        }
+        if (meant.size() > Selection.Codes.CODES_MAX) {
+            return routeReceiptService.issue(
+                    route,
+                    document,
+                    DocumentResult.failed(RouteFault.of("routes.too-many-goods", Selection.Codes.CODES_MAX)));
+        }
+        LabelLookup.FoundLabels goods = labels.find(meant);
+        Map<OrganisationId, String> receivers = goods.found().stream()
+                .map(LabelLookup.FoundLabel::brand)
+                .distinct()
+                .collect(Collectors.toMap(
+                        brand -> brand,
+                        brand -> deliveryCustomerFinder
+                                .party(route, delivery.customer(), brand)
+                                .orElse("")));
+        List<RouteFault> faults = new ArrayList<>(goods.faults());
+        int items =
+                goods.found().stream().mapToInt(LabelLookup.FoundLabel::items).sum();
+        if (faults.isEmpty() && contents.pieces() > 0 && contents.pieces() != items) {
+            faults.add(RouteFault.of("routes.pieces", contents.pieces(), items));
+        }
+        if (receivers.containsValue("")) {
+            faults.addFirst(RouteFault.of("routes.no-partner")
+                    .about(String.join(" / ", new LinkedHashSet<>(delivery.customer()))));
+        }
+        return faults.isEmpty()
+                ? record(route, document, delivery, goods, receivers, contents.leftOut())
+                : routeReceiptService.issue(route, document, DocumentResult.failed(faults));
+    }
+
+    private RouteReceipt record(
+            Route route,
+            RouteDocument document,
+            TradeDocument.Delivery delivery,
+            LabelLookup.FoundLabels goods,
+            Map<OrganisationId, String> receivers,
+            List<RouteFault> leftOut) {
+        Optional<PlaceInput> where =
+                AreaHierarchy.readForChain(route.setting("region")).flatMap(region -> PlaceInput.read(region, ""));
+        DespatchAdvice advice = DespatchAdvice.of(delivery.order(), delivery.number());
+        CheckedSteps checked = movementService.check(goods.rows((row, label) -> new Step(
+                row,
+                new Action.Ship(Objects.requireNonNull(receivers.get(label.brand())), advice),
+                label.named(),
+                where,
+                Optional.empty(),
+                delivery.values())));
+        if (!checked.refusals().isEmpty()) {
+            return routeReceiptService.issue(route, document, DocumentResult.failed(labels.faults(goods, checked)));
+        }
+        return movementService.record(
+                checked, write -> routeReceiptService.issue(route, document, () -> outcome(write.get(), leftOut)));
+    }
+
+    private static DocumentResult outcome(RecordingResult recorded, List<RouteFault> leftOut) {
+        return switch (recorded) {
+            case RecordingResult.Waiting waiting ->
+                new DocumentResult(
+                        DocumentResult.State.PENDING,
+                        waiting.items(),
+                        waiting.outboxIds(),
+                        "",
+                        RouteFault.withFindings(leftOut, waiting.findings()));
+            case RecordingResult.NotRecorded not -> DocumentResult.failed(LabelLookup.faults(not));
+        };
+    }
+}

@@ -1,0 +1,90 @@
+package com.jitrace.app.exchange.route.intake;
+
+import com.jitrace.app.exchange.route.DocumentResult;
+import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.RouteReceipt;
+import com.jitrace.app.exchange.route.RouteReceiptService;
+import com.jitrace.app.exchange.route.RouteRepository;
+import com.jitrace.app.exchange.route.goods.SubmissionResultReader;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** Brings open receipts to their end: a receipt says "recorded" only when the chain has certified all of its document. */
+@ApplicationScoped
+public class RouteReceiptSettler {
+    private final UnitOfWork unitOfWork;
+    private final RouteReceiptService routeReceiptService;
+    private final SubmissionResultReader submissionResultReader;
+    private final EpcisIntake epcis;
+    private final DocumentIntake documents;
+    private final TableIntake tables;
+    private final RouteRepository routeRepository;
+
+    @Inject
+    RouteReceiptSettler(
+            UnitOfWork unitOfWork,
+            RouteReceiptService routeReceiptService,
+            SubmissionResultReader submissionResultReader,
+            EpcisIntake epcis,
+            DocumentIntake documents,
+            TableIntake tables,
+            RouteRepository routeRepository) {
+        this.tables = tables;
+        this.unitOfWork = unitOfWork;
+        this.routeReceiptService = routeReceiptService;
+        this.submissionResultReader = submissionResultReader;
+        this.epcis = epcis;
+        this.documents = documents;
+        this.routeRepository = routeRepository;
+    }
+
+    /** False if it found nothing to do; otherwise there may be more. */
+    public boolean settle(Route route) {
+        boolean any = documents.retryQueued(route);
+        for (RouteReceipt receipt : routeReceiptService.unsettled(route)) {
+            DocumentResult outcome = next(route, receipt);
+            if (outcome.state() != receipt.outcome().state()) {
+                any = true;
+                unitOfWork.inTransaction(() -> {
+                    routeRepository.lock(route.id());
+                    return routeReceiptService.replace(route, receipt.document(), outcome);
+                });
+            }
+        }
+        return any;
+    }
+
+    public boolean hasPending(Route route) {
+        return !routeReceiptService.inState(route, DocumentResult.State.PENDING).isEmpty();
+    }
+
+    private DocumentResult next(Route route, RouteReceipt receipt) {
+        DocumentResult outcome = receipt.outcome();
+        if (outcome.state() != DocumentResult.State.QUEUED) {
+            return look(outcome);
+        } else if (!outcome.capture().isEmpty()) {
+            return epcis.runAgain(outcome.capture());
+        }
+        return receipt.document().isFile()
+                ? tables.runAgain(route, receipt.document().content())
+                : outcome;
+    }
+
+    private DocumentResult look(DocumentResult pending) {
+        if (!pending.capture().isEmpty()) {
+            return epcis.look(pending.capture());
+        }
+        return submissionResultReader
+                .decided(pending.submissions())
+                .map(refusals -> refusals.isEmpty()
+                        ? new DocumentResult(
+                                DocumentResult.State.RECORDED,
+                                pending.count(),
+                                pending.submissions(),
+                                "",
+                                pending.faults())
+                        : new DocumentResult(DocumentResult.State.FAILED, 0, pending.submissions(), "", refusals))
+                .orElse(pending);
+    }
+}

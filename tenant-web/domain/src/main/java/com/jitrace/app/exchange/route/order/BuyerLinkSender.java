@@ -1,0 +1,107 @@
+package com.jitrace.app.exchange.route.order;
+
+import com.jitrace.app.exchange.route.DocumentResult;
+import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.RouteDocument;
+import com.jitrace.app.exchange.route.RouteException;
+import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.RouteReceiptService;
+import com.jitrace.app.exchange.route.RouteRepository;
+import com.jitrace.app.exchange.route.RouteRetrySchedule;
+import com.jitrace.app.exchange.route.goods.SubmissionResultReader;
+import com.jitrace.app.exchange.route.transport.RouteHttpClient;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.spi.connector.ShopConnector;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives the shop the buyer's links once the sale is final. Each order has its own retries, so one that the shop refuses holds up no other. */
+@ApplicationScoped
+public class BuyerLinkSender {
+    private static final int ORDERS_PER_RUN_MAX = 8;
+
+    private final UnitOfWork unitOfWork;
+    private final SubmissionResultReader submissionResultReader;
+    private final RouteHttpClient routeHttpClient;
+    private final RouteReceiptService routeReceiptService;
+    private final RouteRepository routeRepository;
+    private final ShopOrderRepository shopOrderRepository;
+
+    @Inject
+    BuyerLinkSender(
+            UnitOfWork unitOfWork,
+            SubmissionResultReader submissionResultReader,
+            RouteHttpClient routeHttpClient,
+            RouteReceiptService routeReceiptService,
+            RouteRepository routeRepository,
+            ShopOrderRepository shopOrderRepository) {
+        this.unitOfWork = unitOfWork;
+        this.submissionResultReader = submissionResultReader;
+        this.routeHttpClient = routeHttpClient;
+        this.routeReceiptService = routeReceiptService;
+        this.routeRepository = routeRepository;
+        this.shopOrderRepository = shopOrderRepository;
+    }
+
+    /** Returns when it has work again, in milliseconds since 1970. */
+    public long run(Route route) {
+        boolean waits = false;
+        for (ShopOrder order : unitOfWork.inTransaction(
+                () -> shopOrderRepository.dueForLinks(route.id(), unitOfWork.now(), ORDERS_PER_RUN_MAX))) {
+            Optional<List<RouteFault>> refusals = submissionResultReader.decided(order.submissions());
+            if (refusals.isEmpty()) {
+                waits = true;
+            } else if (refusals.get().isEmpty()) {
+                send(route, order);
+            } else {
+                store(route, order, ShopOrder.State.OPEN, refusals.get());
+            }
+        }
+        return waits
+                ? RouteRetrySchedule.soon(unitOfWork.now())
+                : unitOfWork.inTransaction(() -> shopOrderRepository.nextDueAt(route.id()));
+    }
+
+    private void send(Route route, ShopOrder order) {
+        try {
+            routeHttpClient.converse(
+                    route,
+                    ShopConnector.class,
+                    (shop, settings) -> shop.sendLinks(order.shopId(), order.links(), settings)
+                            .map(answer -> true));
+            store(route, order, ShopOrder.State.LINKED, List.of());
+        } catch (RouteException e) {
+            store(route, order, ShopOrder.State.SOLD, List.of(e.fault()));
+        }
+    }
+
+    /** A receipt shows a fault that lasts, and its end, because that is where the administrators are sent. */
+    private void store(Route route, ShopOrder order, ShopOrder.State state, List<RouteFault> faults) {
+        boolean failed = state == ShopOrder.State.OPEN
+                || (state == ShopOrder.State.SOLD && order.failures() + 1 == RouteRetrySchedule.FAILURES_REPORTED_AT);
+        String id = route.receiptId("sale/" + order.id());
+        boolean mended =
+                state == ShopOrder.State.LINKED && routeReceiptService.find(id).isPresent();
+        unitOfWork.inTransaction(() -> {
+            routeRepository.lock(route.id());
+
+            shopOrderRepository.change(order.id(), state, faults);
+            if (state == ShopOrder.State.SOLD) {
+                shopOrderRepository.postpone(
+                        order.id(), RouteRetrySchedule.AFTER_FAILURE.retryAt(unitOfWork.now(), order.failures()));
+            }
+            if (failed || mended) {
+                routeReceiptService.replace(
+                        route,
+                        new RouteDocument(id, order.number(), id, ""),
+                        DocumentResult.of(
+                                failed ? DocumentResult.State.FAILED : DocumentResult.State.SENT,
+                                order.links().size(),
+                                faults));
+            }
+            return true;
+        });
+    }
+}

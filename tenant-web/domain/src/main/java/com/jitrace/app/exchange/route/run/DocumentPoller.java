@@ -1,0 +1,45 @@
+package com.jitrace.app.exchange.route.run;
+
+import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.RouteJson;
+import com.jitrace.app.exchange.route.RouteRepository;
+import com.jitrace.app.exchange.route.intake.DocumentIntake;
+import com.jitrace.app.exchange.route.transport.RouteHttpClient;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.spi.connector.PollConnector;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** Reads one page of another system's new documents. The progress moves after they have their receipts. */
+@ApplicationScoped
+class DocumentPoller {
+    private final UnitOfWork unitOfWork;
+    private final RouteHttpClient routeHttpClient;
+    private final DocumentIntake documents;
+    private final RouteRepository routeRepository;
+
+    @Inject
+    DocumentPoller(
+            UnitOfWork unitOfWork,
+            RouteHttpClient routeHttpClient,
+            DocumentIntake documents,
+            RouteRepository routeRepository) {
+        this.unitOfWork = unitOfWork;
+        this.routeHttpClient = routeHttpClient;
+        this.documents = documents;
+        this.routeRepository = routeRepository;
+    }
+
+    /** Returns whether there are more pages. */
+    boolean poll(Route route) {
+        PollProgress progress = PollProgress.of(route);
+        long askedAt = unitOfWork.now();
+        PollConnector.PollPage page = routeHttpClient.converse(route, PollConnector.class, progress::nextPage);
+        page.documents().forEach(document -> documents.take(route, document, ""));
+        PollProgress next = progress.after(page, askedAt);
+        return unitOfWork.inTransaction(() -> {
+            routeRepository.keepProgress(route, RouteJson.write(next));
+            return next.offset() > 0;
+        });
+    }
+}

@@ -1,0 +1,96 @@
+package com.jitrace.app.exchange.route.run;
+
+import com.jitrace.app.exchange.route.DueRouteTask;
+import com.jitrace.app.exchange.route.Route;
+import com.jitrace.app.exchange.route.RouteException;
+import com.jitrace.app.exchange.route.RouteFault;
+import com.jitrace.app.exchange.route.RouteKind;
+import com.jitrace.app.exchange.route.RouteReceipt;
+import com.jitrace.app.exchange.route.intake.FileIntake;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** Takes what another system posts to a route. It answers when the documents are stored, so the body itself is never kept. */
+@ApplicationScoped
+public class IncomingHookService {
+    public sealed interface Outcome {}
+
+    public record Taken(List<RouteReceipt> receipts) implements Outcome {}
+
+    /** There is no such hook, or secret or signature are wrong. */
+    public record UnknownCaller() implements Outcome {}
+
+    /** The sender should try again later. */
+    public record NotNow(RouteFault why) implements Outcome {}
+
+    private final UnitOfWork unitOfWork;
+    private final HookAuthenticator hookAuthenticator;
+    private final RouteContext context;
+    private final FileIntake intake;
+    private final DueRouteTask dueRouteTask;
+
+    @Inject
+    IncomingHookService(
+            UnitOfWork unitOfWork,
+            HookAuthenticator hookAuthenticator,
+            RouteContext context,
+            FileIntake intake,
+            DueRouteTask dueRouteTask) {
+        this.unitOfWork = unitOfWork;
+        this.hookAuthenticator = hookAuthenticator;
+        this.context = context;
+        this.intake = intake;
+        this.dueRouteTask = dueRouteTask;
+    }
+
+    /** @param headers by their names in lower case */
+    public Outcome receive(OrganisationId organisation, String routeId, Map<String, String> headers, byte[] body) {
+        try {
+            return hookAuthenticator
+                    .route(organisation, routeId, headers, body)
+                    .map(route -> takeOrQueue(organisation, route, headers, body))
+                    .orElseGet(UnknownCaller::new);
+        } catch (RouteException e) {
+            return new NotNow(e.fault());
+        }
+    }
+
+    private Outcome takeOrQueue(OrganisationId organisation, Route route, Map<String, String> headers, byte[] body) {
+        Outcome outcome = tryNow(organisation, route, headers, body);
+        // a shop that is refused for some hours gives up the message, and may end its subscription
+        return outcome instanceof NotNow && hookAuthenticator.signsItself(route)
+                ? intake.queueSigned(organisation, route, headers, body)
+                        .<Outcome>map(Taken::new)
+                        .orElse(outcome)
+                : outcome;
+    }
+
+    private Outcome tryNow(OrganisationId organisation, Route route, Map<String, String> headers, byte[] body) {
+        try {
+            return route.state().paused()
+                    ? new NotNow(RouteFault.of("routes.paused"))
+                    : context.run(organisation, route, kind -> take(route, kind, headers, body));
+        } catch (RouteException e) {
+            return new NotNow(e.fault());
+        }
+    }
+
+    private Taken take(Route route, RouteKind kind, Map<String, String> headers, byte[] body) {
+        String name = "POST " + Instant.ofEpochMilli(unitOfWork.now());
+        List<RouteReceipt> receipts = hookAuthenticator.signsItself(route)
+                ? intake.takeSigned(route, name, headers, body)
+                : intake.take(route, kind, name, unitOfWork.newId(), body);
+        if (receipts.stream().anyMatch(receipt -> receipt.outcome().isOpen())) {
+            unitOfWork.inTransaction(() -> {
+                dueRouteTask.wake(route.id());
+                return true;
+            });
+        }
+        return new Taken(receipts);
+    }
+}

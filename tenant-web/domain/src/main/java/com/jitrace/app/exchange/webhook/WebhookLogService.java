@@ -1,0 +1,77 @@
+package com.jitrace.app.exchange.webhook;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.TeamService;
+import com.jitrace.app.organisation.listing.ListQuery;
+import com.jitrace.app.organisation.listing.ListRows;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows administrators their organisation's webhooks and the log of each. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class WebhookLogService {
+
+    /** @param failed the number of messages that were given up */
+    public record Listed(Webhook webhook, long pending, long failed) {}
+
+    private final Databases databases;
+    private final TeamService teamService;
+    private final WebhookMessageRepository webhookMessageRepository;
+    private final WebhookRepository webhookRepository;
+
+    @Inject
+    WebhookLogService(
+            Databases databases,
+            TeamService teamService,
+            WebhookMessageRepository webhookMessageRepository,
+            WebhookRepository webhookRepository) {
+        this.databases = databases;
+        this.teamService = teamService;
+        this.webhookMessageRepository = webhookMessageRepository;
+        this.webhookRepository = webhookRepository;
+    }
+
+    public boolean isOffered() {
+        return teamService.mayLead();
+    }
+
+    public List<Listed> all() {
+        return databases.inTransaction(
+                teamService.leader().organisation(),
+                () -> webhookRepository.all().stream()
+                        .map(webhook -> listed(webhook))
+                        .toList());
+    }
+
+    public Optional<Listed> find(String id) {
+        return databases.inTransaction(
+                teamService.leader().organisation(),
+                () -> webhookRepository.find(id).map(webhook -> listed(webhook)));
+    }
+
+    private Listed listed(Webhook webhook) {
+
+        return new Listed(
+                webhook,
+                webhookMessageRepository.count(webhook.id(), LoggedMessage.State.PENDING),
+                webhookMessageRepository.count(webhook.id(), LoggedMessage.State.FAILED));
+    }
+
+    /** Newest first. */
+    public ListRows<LoggedMessage> log(String id, Optional<LoggedMessage.State> state, ListQuery query) {
+        OrganisationId own = teamService.leader().organisation();
+        return databases
+                .inTransaction(own, () -> webhookMessageRepository.numbers(id, states(state), query))
+                .load(numbers -> databases.inTransaction(own, () -> webhookMessageRepository.findInOrder(numbers)));
+    }
+
+    private static List<LoggedMessage.State> states(Optional<LoggedMessage.State> only) {
+        return only.map(one -> List.of(one)).orElseGet(() -> List.of(LoggedMessage.State.values()));
+    }
+}

@@ -1,0 +1,211 @@
+package com.jitrace.app.exchange.webhook;
+
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.outbound.OutboundAnswer;
+import com.jitrace.app.outbound.OutboundException;
+import com.jitrace.app.outbound.OutboundGuard;
+import com.jitrace.app.outbound.OutboundRequest;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Sends one message, or a chat's backlog as one, and stores what came of it. After a crash between the two it is sent again, with the same id. */
+@ApplicationScoped
+class WebhookMessageSender {
+
+    private static final Duration NOTIFIED_AFTER = Duration.ofMinutes(30);
+    private static final int ANSWER_BYTES_MAX = 1_024;
+    private static final int GONE = 410;
+
+    /** More than fit into one message of a chat. */
+    private static final int MERGED_MAX = 50;
+
+    private record Call(
+            List<WebhookMessageRepository.Outgoing> messages, OutboundRequest request, Optional<ChatAccess> chat) {}
+
+    private record Leased(Call call, long until) {}
+
+    /** @param status as it counts for the pause: 429 also for a chat that says so in its body */
+    private record Tried(WebhookAttempt attempt, int status, Optional<String> retryAfter) {}
+
+    private final Databases databases;
+    private final WebhookSecretStore webhookSecretStore;
+    private final OutboundGuard guard;
+    private final EventPublisher eventPublisher;
+    private final ChatRepository chatRepository;
+    private final Clock clock;
+    private final WebhookMessageRepository webhookMessageRepository;
+    private final WebhookRepository webhookRepository;
+
+    @Inject
+    WebhookMessageSender(
+            Databases databases,
+            WebhookSecretStore webhookSecretStore,
+            OutboundGuard guard,
+            EventPublisher eventPublisher,
+            ChatRepository chatRepository,
+            Clock clock,
+            WebhookMessageRepository webhookMessageRepository,
+            WebhookRepository webhookRepository) {
+        this.databases = databases;
+        this.webhookSecretStore = webhookSecretStore;
+        this.guard = guard;
+        this.eventPublisher = eventPublisher;
+        this.chatRepository = chatRepository;
+        this.clock = clock;
+        this.webhookMessageRepository = webhookMessageRepository;
+        this.webhookRepository = webhookRepository;
+    }
+
+    /** False when no message is due, or another thread or web node is sending. */
+    boolean sendNext(OrganisationId organisation, String id, Runnable beforeCall) {
+        Optional<Leased> next = databases.inTransaction(
+                organisation,
+                () -> webhookRepository
+                        .lock(id)
+                        .filter(webhook -> webhook.isReady(clock.millis()))
+                        .flatMap(webhook -> lease(webhook)));
+        next.ifPresent(leased -> {
+            beforeCall.run();
+            Tried tried = post(leased.call());
+            databases.inTransaction(organisation, () -> {
+                webhookRepository
+                        .lock(id)
+                        .filter(webhook -> webhook.leaseUntil() == leased.until())
+                        .ifPresent(webhook -> store(webhook, leased.call().messages(), tried));
+                return true;
+            });
+        });
+        return next.isPresent();
+    }
+
+    /** Sends a message once and logs it; the webhook's state does not matter and does not change. */
+    WebhookAttempt test(OrganisationId organisation, Webhook webhook, NewMessage message) {
+        WebhookMessageRepository.Outgoing outgoing =
+                new WebhookMessageRepository.Outgoing(message.id(webhook.id()), message.body(), Map.of(), 0);
+        WebhookAttempt attempt = post(databases.inTransaction(organisation, () -> call(webhook, List.of(outgoing))))
+                .attempt();
+        return databases.inTransaction(organisation, () -> {
+            if (webhookRepository.lock(webhook.id()).isPresent()) {
+
+                webhookMessageRepository.add(webhook.id(), List.of(message), attempt.at());
+                webhookMessageRepository.tried(
+                        outgoing.id(),
+                        attempt,
+                        attempt.succeeded() ? LoggedMessage.State.DELIVERED : LoggedMessage.State.FAILED,
+                        attempt.at());
+            }
+            return attempt;
+        });
+    }
+
+    private Optional<Leased> lease(Webhook webhook) {
+        long until = WorkKind.WEBHOOKS.leaseEnd(clock.millis());
+        List<WebhookMessageRepository.Outgoing> due = webhookMessageRepository.due(
+                webhook.id(), clock.millis(), webhook.chat().isPresent() ? MERGED_MAX : 1);
+        if (due.isEmpty()) {
+            return Optional.empty();
+        }
+        webhookRepository.lease(webhook.id(), until);
+        return Optional.of(new Leased(call(webhook, due), until));
+    }
+
+    private Call call(Webhook webhook, List<WebhookMessageRepository.Outgoing> due) {
+        if (webhook.chat().isEmpty()) {
+            return new Call(due, webhookSecretStore.signed(webhook, due.getFirst()), Optional.empty());
+        }
+        ChatAccess chat = chatRepository.access(webhook).orElseThrow();
+        List<String> texts =
+                due.stream().map(WebhookMessageRepository.Outgoing::body).toList();
+        int count = chat.fitting(texts);
+        return new Call(
+                due.subList(0, count), chat.request(texts.subList(0, count), clock.instant()), Optional.of(chat));
+    }
+
+    private Tried post(Call call) {
+        long at = clock.millis();
+        try {
+            OutboundAnswer answer =
+                    guard.sendForExcerpt(call.request().limited(OutboundRequest.USUAL_TIMEOUT, ANSWER_BYTES_MAX));
+            String text =
+                    call.chat().map(chat -> chat.withoutSecrets(answer.text())).orElseGet(answer::text);
+            Optional<ChatFormat> format = call.chat().map(ChatAccess::format);
+            Optional<Duration> pause = format.flatMap(chat -> chat.askedPause(answer));
+            String refusal = format.filter(chat -> chat.refuses(answer)).isPresent() ? "webhook.chat-refused" : "";
+            return new Tried(
+                    new WebhookAttempt(
+                            at,
+                            clock.millis() - at,
+                            answer.status(),
+                            pause.isPresent() ? "webhook.chat-too-fast" : refusal,
+                            text.replaceAll("\\p{Cc}+", " ")),
+                    pause.isPresent() ? RetrySchedule.TOO_MANY_REQUESTS : answer.status(),
+                    pause.map(asked -> Long.toString(asked.toSeconds())).or(() -> answer.header("Retry-After")));
+        } catch (OutboundException e) {
+            return new Tried(
+                    new WebhookAttempt(at, clock.millis() - at, 0, e.reason().textKey(), ""), 0, Optional.empty());
+        }
+    }
+
+    private void store(Webhook webhook, List<WebhookMessageRepository.Outgoing> messages, Tried tried) {
+
+        if (tried.attempt().succeeded()) {
+            messages.forEach(message -> webhookMessageRepository.tried(
+                    message.id(), tried.attempt(), LoggedMessage.State.DELIVERED, clock.millis()));
+            webhookRepository.noteDelivery(webhook.id(), clock.millis());
+        } else {
+            storeFailure(webhook, messages, tried);
+        }
+        if (webhook.chat().isPresent()) {
+            webhookRepository.pauseAtLeastUntil(webhook.id(), clock.millis() + ChatAccess.PAUSE.toMillis());
+        }
+    }
+
+    private void storeFailure(Webhook webhook, List<WebhookMessageRepository.Outgoing> failed, Tried tried) {
+        long now = clock.millis();
+        int status = tried.status();
+        long since = webhook.failingSince() == 0 ? now : webhook.failingSince();
+        Duration pause = RetrySchedule.ofReceiver(status, tried.retryAfter(), webhook.failures(), clock.instant());
+        webhookRepository.noteFailure(webhook.id(), since, now + pause.toMillis());
+
+        if (status == GONE || now - since >= RetrySchedule.FAILING_MAX.toMillis()) {
+            failed.forEach(message ->
+                    webhookMessageRepository.tried(message.id(), tried.attempt(), LoggedMessage.State.PENDING, now));
+            switchOff(webhook, status == GONE ? Webhook.State.GONE : Webhook.State.FAILED);
+            return;
+        }
+        for (WebhookMessageRepository.Outgoing message : failed) {
+            // by the first one's id, so that messages which went as one return as one
+            Optional<Duration> retry = RetrySchedule.ofMessage(failed.getFirst().id(), message.attempts());
+            if (retry.isEmpty()) {
+                webhookMessageRepository.tried(message.id(), tried.attempt(), LoggedMessage.State.FAILED, now);
+                publish(webhook, WebhookFailed.Kind.GIVEN_UP);
+            } else {
+                webhookMessageRepository.tried(
+                        message.id(),
+                        tried.attempt(),
+                        LoggedMessage.State.PENDING,
+                        now + retry.get().toMillis());
+                if (now - since >= NOTIFIED_AFTER.toMillis()) {
+                    publish(webhook, WebhookFailed.Kind.FAILING);
+                }
+            }
+        }
+    }
+
+    void switchOff(Webhook webhook, Webhook.State why) {
+        webhookRepository.setState(webhook.id(), why);
+        publish(webhook, WebhookFailed.Kind.SWITCHED_OFF);
+    }
+
+    private void publish(Webhook webhook, WebhookFailed.Kind kind) {
+        eventPublisher.publish(new WebhookFailed(webhook.id(), webhook.label(), kind, clock.millis()));
+    }
+}

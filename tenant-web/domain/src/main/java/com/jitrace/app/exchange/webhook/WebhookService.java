@@ -1,0 +1,207 @@
+package com.jitrace.app.exchange.webhook;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.event.EventLog;
+import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.outbound.OutboundGuard;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Lets an organisation's administrators add, change, switch and delete webhooks. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class WebhookService {
+    public static final int WEBHOOKS_MAX = 10;
+
+    static final Set<Role> ROLES = Set.of(Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER);
+
+    public sealed interface Outcome {}
+
+    /** @param secret it cannot be shown again; "" for a chat */
+    public record Added(String id, String secret) implements Outcome {}
+
+    /** @param code the key of a text */
+    public record NotSaved(String field, String code) implements Outcome {}
+
+    private final WebhookUpdater webhookUpdater;
+    private final WebhookMessageQueue webhookMessageQueue;
+    private final OutboundGuard guard;
+    private final EventLog eventLog;
+    private final ChatRepository chatRepository;
+    private final Clock clock;
+    private final WebhookRepository webhookRepository;
+    private final WebhookMessageRepository webhookMessageRepository;
+
+    @Inject
+    WebhookService(
+            WebhookUpdater webhookUpdater,
+            WebhookMessageQueue webhookMessageQueue,
+            OutboundGuard guard,
+            EventLog eventLog,
+            ChatRepository chatRepository,
+            Clock clock,
+            WebhookRepository webhookRepository,
+            WebhookMessageRepository webhookMessageRepository) {
+        this.webhookUpdater = webhookUpdater;
+        this.webhookMessageQueue = webhookMessageQueue;
+        this.guard = guard;
+        this.eventLog = eventLog;
+        this.chatRepository = chatRepository;
+        this.clock = clock;
+        this.webhookRepository = webhookRepository;
+        this.webhookMessageRepository = webhookMessageRepository;
+    }
+
+    /** It gets the events from now on. */
+    public Outcome add(WebhookForm form) {
+        SignedIn admin = webhookUpdater.administrator();
+        Optional<NotSaved> fault = fault(form);
+        if (fault.isPresent()) {
+            return fault.get();
+        }
+        long afterEvent = eventLog.lastNumber(admin.organisation());
+        return webhookUpdater
+                .add(admin, form, grantor -> webhookMessageQueue.open(grantor, Webhook.Source.EVENTS, form, afterEvent))
+                .<Outcome>map(opened -> new Added(opened.id(), opened.secret()))
+                .orElse(new NotSaved("", "webhook.too-many"));
+    }
+
+    /** It gets the notifications from now on. */
+    public Outcome add(ChatForm form) {
+        SignedIn admin = webhookUpdater.administrator();
+        Optional<NotSaved> fault = addressFault(form.url()).or(form::fault);
+        if (fault.isPresent()) {
+            return fault.get();
+        }
+        ChatAccess access = new ChatAccess(form.settings().format(), form.url(), form.signingSecret());
+        WebhookForm shown = form.asWebhook(access);
+        return webhookUpdater
+                .<Outcome>add(admin, shown, grantor -> {
+                    String id = webhookMessageQueue.insert(grantor, Webhook.Source.SUBSCRIPTION, shown, 0);
+                    chatRepository.store(id, form.settings(), access);
+                    return new Added(id, "");
+                })
+                .orElse(new NotSaved("", "webhook.too-many"));
+    }
+
+    /** The user takes the webhook over, and its pending messages are tried at once. */
+    public Optional<NotSaved> change(String id, WebhookForm form) {
+        SignedIn admin = webhookUpdater.administrator();
+        return formatFault(admin, id, Optional.empty())
+                .or(() -> fault(form))
+                .or(() -> replace(admin, id, webhook -> form));
+    }
+
+    /** The same for a chat. Pending messages keep their language. */
+    public Optional<NotSaved> change(String id, ChatForm form) {
+        SignedIn admin = webhookUpdater.administrator();
+        boolean keepsAddress = form.url().isEmpty()
+                || webhookUpdater
+                        .find(admin, id)
+                        .filter(webhook -> webhook.url().equals(form.url()))
+                        .isPresent();
+        return formatFault(admin, id, Optional.of(form.settings().format()))
+                .or(() -> keepsAddress ? Optional.empty() : addressFault(form.url()))
+                .or(form::fault)
+                .or(() -> replace(admin, id, webhook -> {
+                    ChatAccess stored = chatRepository.access(webhook).orElseThrow();
+                    ChatAccess access = new ChatAccess(
+                            stored.format(),
+                            keepsAddress ? stored.address() : form.url(),
+                            keepsAddress && form.signingSecret().isEmpty()
+                                    ? stored.signingSecret()
+                                    : form.signingSecret());
+                    chatRepository.store(id, form.settings(), access);
+                    return form.asWebhook(access);
+                }));
+    }
+
+    /** A format never changes, because the address and the pending messages belong to it. */
+    private Optional<NotSaved> formatFault(SignedIn admin, String id, Optional<ChatFormat> format) {
+        return webhookUpdater
+                .find(admin, id)
+                .filter(webhook -> !webhook.chat().map(ChatSettings::format).equals(format))
+                .map(webhook -> new NotSaved("format", "webhook.format-fixed"));
+    }
+
+    /** @param change runs in the transaction */
+    private Optional<NotSaved> replace(SignedIn admin, String id, Function<Webhook, WebhookForm> change) {
+        Grantor grantor = webhookUpdater.grantor(admin);
+        boolean found = webhookUpdater
+                .apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
+                    WebhookForm form = change.apply(webhook);
+                    webhookRepository.change(id, form);
+                    return restart(grantor, webhook);
+                })
+                .isPresent();
+        return found ? Optional.empty() : Optional.of(new NotSaved("", "webhook.unknown"));
+    }
+
+    private Optional<NotSaved> addressFault(String url) {
+        return guard.refusal(url).map(reason -> new NotSaved("url", reason.textKey()));
+    }
+
+    private Optional<NotSaved> fault(WebhookForm form) {
+        if (form.label().length() > WebhookForm.LABEL_CHARACTERS_MAX) {
+            return Optional.of(new NotSaved("label", "webhook.label-length"));
+        }
+        return form.hasReadableTypes()
+                ? addressFault(form.url())
+                : Optional.of(new NotSaved("types", "webhook.types-form"));
+    }
+
+    /** The user takes the webhook over, and it goes on where it stopped. False when it does not exist. */
+    public boolean switchOn(String id) {
+        SignedIn admin = webhookUpdater.administrator();
+        Grantor grantor = webhookUpdater.grantor(admin);
+        return webhookUpdater
+                .apply(admin, id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
+                    webhookRepository.setState(id, Webhook.State.ON);
+                    return restart(grantor, webhook);
+                })
+                .isPresent();
+    }
+
+    private long restart(Grantor grantor, Webhook webhook) {
+        webhookRepository.restart(webhook.id(), grantor);
+        return webhookMessageRepository.requeuePending(webhook.id(), clock.millis());
+    }
+
+    public boolean switchOff(String id) {
+        return webhookUpdater
+                .apply(webhookUpdater.administrator(), id, SecurityEvent.Kind.WEBHOOK_CHANGED, webhook -> {
+                    webhookRepository.setState(id, Webhook.State.OFF);
+                    return true;
+                })
+                .isPresent();
+    }
+
+    /** The new secret; the old one signs beside it for a day. Empty for a chat, whose secret comes from its service. */
+    public Optional<String> rotateSecret(String id) {
+        SignedIn admin = webhookUpdater.administrator();
+        return webhookUpdater
+                .find(admin, id)
+                .filter(webhook -> webhook.chat().isEmpty())
+                .flatMap(found -> webhookUpdater.apply(
+                        admin,
+                        id,
+                        SecurityEvent.Kind.WEBHOOK_SECRET,
+                        webhook -> webhookMessageQueue.renewSecret(webhook.id())));
+    }
+
+    public boolean delete(String id) {
+        return webhookUpdater
+                .apply(webhookUpdater.administrator(), id, SecurityEvent.Kind.WEBHOOK_DELETED, webhook -> {
+                    webhookRepository.delete(id);
+                    return true;
+                })
+                .isPresent();
+    }
+}

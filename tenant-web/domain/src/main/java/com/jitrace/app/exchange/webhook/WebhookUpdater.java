@@ -1,0 +1,87 @@
+package com.jitrace.app.exchange.webhook;
+
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.account.TeamService;
+import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.GrantorQueries;
+import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.Databases;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.net.URI;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Changes a webhook for an administrator, together with its entry in the security log. */
+@ApplicationScoped
+class WebhookUpdater {
+    private final Databases databases;
+    private final TeamService teamService;
+    private final SecurityLog log;
+    private final WebhookMessageQueue webhookMessageQueue;
+    private final GrantorQueries grantorQueries;
+    private final WebhookRepository webhookRepository;
+
+    @Inject
+    WebhookUpdater(
+            Databases databases,
+            TeamService teamService,
+            SecurityLog log,
+            WebhookMessageQueue webhookMessageQueue,
+            GrantorQueries grantorQueries,
+            WebhookRepository webhookRepository) {
+        this.databases = databases;
+        this.teamService = teamService;
+        this.log = log;
+        this.webhookMessageQueue = webhookMessageQueue;
+        this.grantorQueries = grantorQueries;
+        this.webhookRepository = webhookRepository;
+    }
+
+    /** A webhook gives the organisation's data away, so an open browser alone is not enough. */
+    SignedIn administrator() {
+        SignedIn admin = teamService.leader();
+        RequestOrigin.requireRecentFactor();
+        return admin;
+    }
+
+    Grantor grantor(SignedIn admin) {
+        return grantorQueries.required(admin);
+    }
+
+    /** Empty when the organisation has the most webhooks already. */
+    <T> Optional<T> add(SignedIn admin, WebhookForm form, Function<Grantor, T> insert) {
+        Grantor grantor = grantor(admin);
+        return databases.inTransaction(admin.organisation(), () -> {
+            if (webhookRepository.lockAndCount() >= WebhookService.WEBHOOKS_MAX) {
+                return Optional.empty();
+            }
+            log.recordInTransaction(
+                    admin,
+                    SecurityEvent.Kind.WEBHOOK_ADDED,
+                    URI.create(form.url()).getHost());
+            return Optional.of(insert.apply(grantor));
+        });
+    }
+
+    Optional<Webhook> find(SignedIn admin, String id) {
+        return databases.inTransaction(admin.organisation(), () -> webhookMessageQueue.find(id));
+    }
+
+    /** Empty when there is no such webhook. The log names the host that it has afterwards. */
+    <T> Optional<T> apply(SignedIn admin, String id, SecurityEvent.Kind kind, Function<Webhook, T> change) {
+        return databases.inTransaction(
+                admin.organisation(),
+                () -> webhookRepository.lock(id).map(webhook -> {
+                    T result = change.apply(webhook);
+                    log.recordInTransaction(
+                            admin,
+                            kind,
+                            webhookMessageQueue.find(id).orElse(webhook).host());
+                    webhookMessageQueue.wakeAfterCommit();
+                    return result;
+                }));
+    }
+}

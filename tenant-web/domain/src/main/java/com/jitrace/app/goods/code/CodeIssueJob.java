@@ -1,0 +1,171 @@
+package com.jitrace.app.goods.code;
+
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.job.JobHandler;
+import com.jitrace.app.organisation.job.JobResult;
+import com.jitrace.app.organisation.job.JobRun;
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.outbox.CertifiedDecisionQueries;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.CertifiedLicence;
+import com.jitrace.app.sync.readmodel.RightsQueries;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Issue;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
+/** The job of an order: computes the commitment over all codes of the batch and sends the issue to the chain exactly once. */
+@ApplicationScoped
+public class CodeIssueJob implements JobHandler {
+    public static final String KIND = "codes.order";
+
+    /** The reserved codes of a batch. It gives only their commitment. */
+    public static final class Unissued {
+        private final int count;
+        private final Supplier<BatchCodes> codes;
+
+        private Unissued(CodeBatch batch, byte[] key) {
+            this.count = batch.count();
+            this.codes = () -> new BatchCodes(batch.ref(), batch.gtin(), batch.count(), key);
+        }
+
+        /** For a small batch. */
+        public CommitmentTree tree() {
+            return CommitmentTree.over(count, codes.get()::commitment);
+        }
+
+        /** On several threads; the progress is in codes. */
+        public CommitmentTree tree(LongConsumer progress) throws InterruptedException {
+            return CommitmentHasher.tree(codes, count, CommitmentHasher.fairShareOfCores(), progress);
+        }
+    }
+
+    private final Databases databases;
+    private final Keyring keyring;
+    private final Outbox outbox;
+
+    private final ProductRepository productRepository;
+    private final CodeBatchRepository codeBatchRepository;
+    private final CodeTreeRepository codeTreeRepository;
+    private final HiddenCodeRangeRepository hiddenCodeRangeRepository;
+    private final CertifiedDecisionQueries certifiedDecisionQueries;
+    private final RightsQueries rightsQueries;
+
+    @Inject
+    CodeIssueJob(
+            Databases databases,
+            Keyring keyring,
+            Outbox outbox,
+            ProductRepository productRepository,
+            CodeBatchRepository codeBatchRepository,
+            CodeTreeRepository codeTreeRepository,
+            HiddenCodeRangeRepository hiddenCodeRangeRepository,
+            CertifiedDecisionQueries certifiedDecisionQueries,
+            RightsQueries rightsQueries) {
+
+        this.databases = databases;
+        this.keyring = keyring;
+        this.outbox = outbox;
+        this.productRepository = productRepository;
+        this.codeBatchRepository = codeBatchRepository;
+        this.codeTreeRepository = codeTreeRepository;
+        this.hiddenCodeRangeRepository = hiddenCodeRangeRepository;
+        this.certifiedDecisionQueries = certifiedDecisionQueries;
+        this.rightsQueries = rightsQueries;
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public JobResult run(JobRun run) throws InterruptedException {
+        String ref = run.parameters().text("batch");
+        Optional<Unissued> codes = databases.inTransaction(run.organisation(), () -> unissued(run.organisation(), ref));
+        if (codes.isPresent()) {
+            CommitmentTree tree = codes.get().tree(hashed -> run.progress(hashed, codes.get().count));
+            databases.inTransaction(run.organisation(), () -> {
+                run.passPointOfNoReturn();
+                return send(run.who(), ref, tree);
+            });
+        }
+        return new JobResult.Finished(Optional.empty(), ref);
+    }
+
+    /** Empty when the issue was sent before a restart of the job. */
+    public Optional<Unissued> unissued(OrganisationId brand, String ref) {
+        CodeBatch batch = codeBatchRepository.find(ref).orElseThrow();
+        return batch.state() == CodeBatch.State.ORDERED
+                ? Optional.of(new Unissued(batch, keyring.unwrapBatchKey(brand, ref, batch.wrappedKey())))
+                : Optional.empty();
+    }
+
+    /** Returns the submission. */
+    public long send(SignedIn who, String ref, CommitmentTree tree) {
+        CodeBatch batch = codeBatchRepository.find(ref).orElseThrow();
+        CertifiedLicence licence = rightsQueries.findLicence(batch.licenceId()).orElseThrow();
+        codeTreeRepository.insert(new CodeTree(ref, tree));
+        Issue issue = new Issue(
+                ref,
+                licence.brand(),
+                batch.count(),
+                licence.id(),
+                batch.productId(),
+                tree.root().hex());
+        batch.sent(tree, outbox.add(who.organisation(), licence.brand(), "issue", who, List.of(issue)));
+        return batch.outboxId();
+    }
+
+    /**
+     * Completes a batch that the chain has and a restored database lacks; repeatable. False if its codes cannot be found, because an earlier release
+     * gave it a random key.
+     */
+    public boolean recover(OrganisationId brand, CertifiedDecisionQueries.Certified certified, Issue issue) {
+        Optional<CodeBatch> found = databases.inTransaction(
+                brand,
+                () -> codeBatchRepository.find(issue.batch()).or(() -> withDerivedKey(brand, issue, certified.time())));
+        if (found.isEmpty() || found.get().state() == CodeBatch.State.SENT) {
+            return found.isPresent();
+        }
+        CodeBatch batch = found.get();
+        byte[] key =
+                databases.inTransaction(brand, () -> keyring.unwrapBatchKey(brand, batch.ref(), batch.wrappedKey()));
+        CommitmentTree tree = new Unissued(batch, key).tree();
+        return tree.root().hex().equals(issue.root())
+                && databases.inTransaction(brand, () -> {
+                    codeBatchRepository.merge(batch).sent(tree, certifiedDecisionQueries.add(certified, issue));
+                    codeTreeRepository.insert(new CodeTree(issue.batch(), tree));
+                    codeBatchRepository.flush();
+                    // whether its labels have hidden codes is lost too, and their buyers must be able to register
+                    hiddenCodeRangeRepository.add(issue.batch(), 0, issue.count() - 1);
+                    return true;
+                });
+    }
+
+    private Optional<CodeBatch> withDerivedKey(OrganisationId brand, Issue issue, long time) {
+        byte[] key = keyring.derived(brand).batchKey(issue.batch());
+        return productRepository
+                .find(issue.product())
+                .map(product -> new CodeBatch(
+                                issue.batch(), product.id(), new Gtin(product.gtin()), issue.count(), issue.licence())
+                        .ordered("", keyring.wrapBatchKey(brand, issue.batch(), key), "", time));
+    }
+
+    /** Frees the quota. */
+    @Override
+    public void givenUp(CanonicalJson parameters) {
+        CodeBatch batch = codeBatchRepository.find(parameters.text("batch")).orElse(null);
+        if (batch != null) {
+            batch.givenUp();
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package com.jitrace.app.goods.context;
+
+import com.jitrace.app.extension.PackCaller;
+import com.jitrace.app.extension.PackItem;
+import com.jitrace.app.extension.ShownSection;
+import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.goods.catalogue.PastSheet;
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.catalogue.ProductVersionRepository;
+import com.jitrace.app.goods.context.LabelAddress.Selector;
+import com.jitrace.app.goods.translation.BrandPhraseRepository;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.release.ReleasedItemQueries;
+import com.jitrace.app.text.Texts;
+import com.jitrace.spi.PackTexts;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the electronic label of a vintage or lot. A product keeps its GTIN when its recipe changes, so a label comes from the version that described those goods. */
+@ApplicationScoped
+public class ElectronicLabelFinder {
+    /**
+     * The label of one vintage or recipe.
+     *
+     * @param since the day on which the product first had these values
+     * @param languages all in which it can be read
+     * @param failed whether a pack has failed; a label is whole or not given at all, because the law may ask for each part
+     */
+    public record Edition(
+            LabelAddress address,
+            String product,
+            LocalDate since,
+            List<ShownSection> sections,
+            List<Locale> languages,
+            boolean failed) {
+        public String name(Texts text) {
+            return address.by() == Selector.VINTAGE
+                    ? text.say("e-label.vintage", address.value())
+                    : text.say("e-label.since", address.value(), text.day(since));
+        }
+
+        private boolean isSameAs(Edition other) {
+            return address.equals(other.address)
+                    || (address.by() == Selector.VERSION
+                            && other.address.by() == Selector.VERSION
+                            && sections.equals(other.sections));
+        }
+    }
+
+    /**
+     * @param meant empty if the address fits several, or none
+     * @param all newest first; none for a product without electronic labels
+     */
+    public record Editions(LabelAddress asked, Optional<Edition> meant, List<Edition> all) {}
+
+    private final Databases databases;
+    private final ProductCatalogue productCatalogue;
+    private final ItemContextFactory itemContextFactory;
+    private final ContextFactCache contextFactCache;
+    private final PackCaller packCaller;
+    private final BrandPhraseRepository brandPhraseRepository;
+    private final Clock clock;
+    private final ProductVersionRepository productVersionRepository;
+    private final ReleasedItemQueries releasedItemQueries;
+
+    @Inject
+    ElectronicLabelFinder(
+            Databases databases,
+            ProductCatalogue productCatalogue,
+            ItemContextFactory itemContextFactory,
+            ContextFactCache contextFactCache,
+            PackCaller packCaller,
+            BrandPhraseRepository brandPhraseRepository,
+            Clock clock,
+            ProductVersionRepository productVersionRepository,
+            ReleasedItemQueries releasedItemQueries) {
+        this.databases = databases;
+        this.productCatalogue = productCatalogue;
+        this.itemContextFactory = itemContextFactory;
+        this.contextFactCache = contextFactCache;
+        this.packCaller = packCaller;
+        this.brandPhraseRepository = brandPhraseRepository;
+        this.clock = clock;
+        this.productVersionRepository = productVersionRepository;
+        this.releasedItemQueries = releasedItemQueries;
+    }
+
+    /** @param wanted the reader's languages, best first */
+    public Editions find(OrganisationId brand, LabelAddress asked, List<Locale> wanted) {
+        return productCatalogue
+                .withGtin(brand, asked.gtin())
+                .map(product -> find(brand, product, asked, wanted))
+                .orElse(new Editions(asked, Optional.empty(), List.of()));
+    }
+
+    private Editions find(OrganisationId brand, Product product, LabelAddress asked, List<Locale> wanted) {
+        List<Edition> all = new ArrayList<>();
+        for (PastSheet past :
+                databases.readOnly(brand, () -> productVersionRepository.withDistinctAttributes(product.id()))) {
+            edition(brand, product, past, wanted)
+                    .filter(one -> all.stream().noneMatch(one::isSameAs))
+                    .ifPresent(all::add);
+        }
+        Optional<Edition> meant = switch (asked.by()) {
+            case PRODUCT -> all.stream().findFirst().filter(only -> all.size() == 1);
+            case VINTAGE ->
+                all.stream().filter(one -> one.address().equals(asked)).findFirst();
+            case LOT, VERSION ->
+                databases
+                        .readOnly(brand, () -> sheet(product, asked))
+                        .flatMap(past -> edition(brand, product, past, wanted))
+                        .flatMap(then -> all.stream().filter(then::isSameAs).findFirst());
+        };
+        return new Editions(asked, meant, List.copyOf(all));
+    }
+
+    private Optional<PastSheet> sheet(Product product, LabelAddress asked) {
+        if (asked.by() == Selector.VERSION) {
+            return Optional.of(asked.value())
+                    .filter(digits -> digits.matches("[0-9]{1,9}"))
+                    .flatMap(digits -> productVersionRepository.sheetNumbered(product.id(), Integer.parseInt(digits)));
+        }
+        // nothing says which recipe a lot has until its first item is released
+        return contextFactCache
+                .lot(product.id(), asked.value())
+                .flatMap(lot -> releasedItemQueries.firstOfLot(lot.id()))
+                .flatMap(time -> productVersionRepository.sheetAt(product.id(), time));
+    }
+
+    private Optional<Edition> edition(OrganisationId brand, Product product, PastSheet past, List<Locale> wanted) {
+        List<PackItem> items = databases.readOnly(
+                brand, () -> itemContextFactory.ofProduct(product.id(), product.gtin(), past.sheet(), clock.instant()));
+        List<Optional<List<ShownSection>>> answers = items.stream()
+                .map(item -> packCaller.electronicLabel(
+                        item.translatedBy(values -> brandPhraseRepository.of(brand, values)), wanted))
+                .toList();
+        List<Optional<String>> vintages =
+                items.stream().map(packCaller::labelVintage).toList();
+        LabelAddress address = vintages.stream()
+                .flatMap(Optional::stream)
+                .filter(vintage -> !vintage.isEmpty())
+                .findFirst()
+                .map(vintage -> new LabelAddress(product.gtin(), Selector.VINTAGE, vintage))
+                .orElse(new LabelAddress(product.gtin(), Selector.VERSION, String.valueOf(past.version())));
+        return Optional.of(new Edition(
+                        address,
+                        past.sheet()
+                                .words(Texts.forTags(wanted.stream().map(Locale::toLanguageTag)))
+                                .name(),
+                        TimeZones.day(past.writtenAt(), ""),
+                        answers.stream()
+                                .flatMap(some -> some.orElse(List.of()).stream())
+                                .toList(),
+                        items.stream()
+                                .flatMap(item -> item.pack().texts().stream())
+                                .map(PackTexts::language)
+                                .distinct()
+                                .toList(),
+                        Stream.concat(answers.stream(), vintages.stream()).anyMatch(Optional::isEmpty)))
+                .filter(edition -> edition.failed() || !edition.sections().isEmpty());
+    }
+}

@@ -1,0 +1,89 @@
+package com.jitrace.app.goods.custody;
+
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Publishes attempts to receive or sell goods that the organisation does not have. Call it outside transactions. */
+@ApplicationScoped
+public class RefusedAttemptPublisher {
+    /** Ranges of items, and units; a longer list says nothing more. */
+    private static final int NAMED_GOODS_MAX = 200;
+
+    private static final Set<BlockReason> ELSEWHERE =
+            Set.of(BlockReason.NOT_HELD, BlockReason.NOT_SENT, BlockReason.SOLD);
+
+    private final Databases databases;
+    private final EventPublisher eventPublisher;
+    private final Clock clock;
+
+    @Inject
+    RefusedAttemptPublisher(Databases databases, EventPublisher eventPublisher, Clock clock) {
+        this.databases = databases;
+        this.eventPublisher = eventPublisher;
+        this.clock = clock;
+    }
+
+    /** Notes the goods of those refusals that say they are somewhere else. */
+    public void note(OrganisationId self, Act act, String place, Collection<Refusal> refusals) {
+        List<NamedGoods> goods = refusals.stream()
+                .flatMap(refusal -> refusal.code().equals("capture.unknown-unit")
+                        ? Stream.of(NamedGoods.unit(refusal.subject()))
+                        : refusal
+                                .blocked()
+                                .filter(blocked -> ELSEWHERE.contains(blocked.why()))
+                                .map(BlockedGoods::goods)
+                                .stream())
+                .toList();
+        note(
+                self,
+                act,
+                place,
+                Pieces.of(goods.stream()
+                        .filter(NamedGoods::isItems)
+                        .map(some -> new Pieces.Stretch(some.ref(), new Run.Span(some.first(), some.last())))
+                        .toList()),
+                goods.stream().map(NamedGoods::unit).toList());
+    }
+
+    /** @param unknown texts that named nothing; only the numbers of units among them are noted */
+    public void note(OrganisationId self, Act act, String place, Pieces items, List<String> unknown) {
+        AttemptRefused attempt = new AttemptRefused(
+                act.written(),
+                place,
+                items.stretches().stream()
+                        .limit(NAMED_GOODS_MAX)
+                        .map(some -> new AttemptRefused.Items(
+                                some.ref(), some.span().first(), some.span().last()))
+                        .toList(),
+                unknown.stream()
+                        .flatMap(text -> Sscc.read(text).stream())
+                        .map(Sscc::value)
+                        .distinct()
+                        .limit(NAMED_GOODS_MAX)
+                        .toList(),
+                Duration.ofMillis(clock.millis()).toDays());
+        if (!attempt.items().isEmpty() || !attempt.units().isEmpty()) {
+            databases.inTransaction(self, () -> {
+                eventPublisher.publish(attempt);
+                return true;
+            });
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package com.jitrace.app.goods.custody;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** Finds an item by its printed code. Items that this organisation may not see give the same empty answer as codes that do not exist. */
+@ApplicationScoped
+public class VisibleItemService {
+    private final Databases databases;
+    private final CodeLookup codeLookup;
+    private final ReadModelQueries readModelQueries;
+    private final CurrentUser user;
+
+    @Inject
+    private RecalledGoodsService recalledGoodsService;
+
+    @Inject
+    VisibleItemService(
+            Databases databases, CodeLookup codeLookup, ReadModelQueries readModelQueries, CurrentUser user) {
+        this.databases = databases;
+        this.codeLookup = codeLookup;
+        this.readModelQueries = readModelQueries;
+        this.user = user;
+    }
+
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Optional<VisibleItem> find(String typed) {
+        return codeLookup
+                .read(user.required().organisation(), typed)
+                .flatMap(codeLookup::locate)
+                .flatMap(item -> known(item.ref(), item.index()));
+    }
+
+    /** For further look-ups, not for showing: see {@link CodeLookup#label}. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Optional<Code> code(String typed) {
+        return codeLookup.read(user.required().organisation(), typed);
+    }
+
+    /** The item with this index in a batch, counted from 0. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
+    public Optional<VisibleItem> find(String ref, int index) {
+        return known(ref, index);
+    }
+
+    private Optional<VisibleItem> known(String ref, int index) {
+        OrganisationId self = user.required().organisation();
+        return codeLookup
+                .findBatch(ref)
+                .filter(batch -> index >= 0 && index < batch.batchCount())
+                .flatMap(batch -> databases
+                        .inTransaction(self, () -> {
+                            ItemState state = readModelQueries.state(batch.ref(), index);
+                            return state.status().isEmpty()
+                                    ? Optional.<VisibleItem>empty()
+                                    : Optional.of(new VisibleItem(
+                                            state, readModelQueries.journey(batch.ref(), index), false));
+                        })
+                        .map(known -> new VisibleItem(
+                                known.state(), known.journey(), recalledGoodsService.isRecalled(batch, index))));
+    }
+}

@@ -1,0 +1,146 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.IdGenerator;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Creates the reports of damaged and missing pieces, each for the sender of the pieces. */
+@ApplicationScoped
+class DeliveryReportWriter {
+    /**
+     * What the receiver reports.
+     *
+     * @param comingIn pieces that the receiver now holds according to the record, because they were in a received unit
+     */
+    record Said(Pieces damaged, Pieces missing, Pieces comingIn) {}
+
+    /** The subjects of the reports; pieces that were not shipped to this organisation become refusals. */
+    record Subjects(List<DeliveryReport.Subject> all, List<Refusal> refusals) {}
+
+    private final OrganisationDirectory organisationDirectory;
+    private final ReadModelQueries readModelQueries;
+    private final EventPublisher eventPublisher;
+    private final IdGenerator idGenerator;
+    private final DeliveryReportRepository deliveryReportRepository;
+
+    @Inject
+    DeliveryReportWriter(
+            OrganisationDirectory organisationDirectory,
+            ReadModelQueries readModelQueries,
+            EventPublisher eventPublisher,
+            IdGenerator idGenerator,
+            DeliveryReportRepository deliveryReportRepository) {
+        this.organisationDirectory = organisationDirectory;
+        this.readModelQueries = readModelQueries;
+        this.eventPublisher = eventPublisher;
+        this.idGenerator = idGenerator;
+        this.deliveryReportRepository = deliveryReportRepository;
+    }
+
+    /** The parties as which this organisation receives goods. */
+    Set<String> own(OrganisationId self) {
+        return Set.copyOf(organisationDirectory.partyIds(self));
+    }
+
+    Subjects subjects(Set<String> own, Said said) {
+        List<DeliveryReport.Subject> all = new ArrayList<>();
+        List<Refusal> refusals = new ArrayList<>();
+
+        Pieces damaged =
+                said.damaged().without(deliveryReportRepository.reported(DeliveryReport.Kind.DAMAGED, said.damaged()));
+        Pieces missing =
+                said.missing().without(deliveryReportRepository.reported(DeliveryReport.Kind.MISSING, said.missing()));
+        Pieces here = said.comingIn().or(inHand(own, missing));
+        add(own, new Group(DeliveryReport.Kind.DAMAGED, damaged, false), all, refusals);
+        add(own, new Group(DeliveryReport.Kind.MISSING, missing.without(here), false), all, refusals);
+        add(own, new Group(DeliveryReport.Kind.MISSING, missing.and(here), true), all, refusals);
+        return new Subjects(all, refusals);
+    }
+
+    private record Group(DeliveryReport.Kind kind, Pieces pieces, boolean held) {}
+
+    private void add(Set<String> own, Group group, List<DeliveryReport.Subject> all, List<Refusal> refusals) {
+        for (Pieces.Stretch stretch : group.pieces().stretches()) {
+            List<DeliveryReportRepository.Shipment> shipments = isOurs(own, stretch)
+                    ? deliveryReportRepository.shipments(
+                            stretch, entry -> own.contains(entry.toParty()) && !own.contains(entry.sender()))
+                    : List.of();
+            int sent = shipments.stream()
+                    .mapToInt(shipment -> shipment.pieces().count())
+                    .sum();
+            if (sent < stretch.count()) {
+                refusals.add(new Refusal(stretch.ref(), "delivery.not-sent"));
+            }
+            shipments.stream()
+                    .sorted(Comparator.comparingInt(
+                            shipment -> shipment.pieces().span().first()))
+                    .forEach(shipment -> join(
+                            all,
+                            new DeliveryReport.Subject(
+                                    group.kind(),
+                                    shipment.entry().sender(),
+                                    shipment.entry().toParty(),
+                                    shipment.pieces(),
+                                    group.held())));
+        }
+    }
+
+    /** Neighbouring cases of one sender are one report. */
+    private static void join(List<DeliveryReport.Subject> all, DeliveryReport.Subject next) {
+        Optional<DeliveryReport.Subject> both =
+                all.isEmpty() ? Optional.empty() : all.getLast().and(next);
+        both.ifPresentOrElse(joined -> all.set(all.size() - 1, joined), () -> all.add(next));
+    }
+
+    /** Whether this organisation holds every piece or is its addressee. */
+    private boolean isOurs(Set<String> own, Pieces.Stretch stretch) {
+        Run.Span span = stretch.span();
+        return Run.within(readModelQueries.runs(stretch.ref(), span.first(), span.last()), span.first(), span.last())
+                .stream()
+                .map(Run::state)
+                .allMatch(state -> own.contains(state.addressee()) || isInHand(own, state));
+    }
+
+    private static boolean isInHand(Set<String> own, ItemState state) {
+        return own.contains(state.custodian())
+                && state.addressee().isEmpty()
+                && state.status().equals(ItemState.RELEASED);
+    }
+
+    private Pieces inHand(Set<String> own, Pieces pieces) {
+        return Pieces.of(pieces.stretches().stream()
+                        .flatMap(one -> readModelQueries
+                                .runs(one.ref(), one.span().first(), one.span().last())
+                                .stream()
+                                .filter(run -> isInHand(own, run.state()))
+                                .map(run -> new Pieces.Stretch(one.ref(), run.span())))
+                        .toList())
+                .and(pieces);
+    }
+
+    /**
+     * Stores the reports; {@link DeliveryReportCopyListener} copies them to the senders.
+     *
+     * @param receipt row of the outbox with which the pieces come in, or 0
+     */
+    void keep(Subjects subjects, long receipt, long now) {
+        for (DeliveryReport.Subject subject : subjects.all()) {
+            DeliveryReport report = new DeliveryReport(idGenerator.next(), subject, receipt, now);
+            deliveryReportRepository.insert(report);
+            eventPublisher.publish(report.change());
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.custody.RefusedAttemptPublisher;
+import com.jitrace.app.goods.despatch.Despatch;
+import com.jitrace.app.goods.despatch.DespatchCountService;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the pieces that are on their way to an organisation. */
+@ApplicationScoped
+class IncomingPieceFinder {
+    private final Databases databases;
+    private final OrganisationDirectory organisationDirectory;
+    private final ReadModelQueries readModelQueries;
+    private final RefusedAttemptPublisher refusedAttemptPublisher;
+    private final DespatchCountService despatchCountService;
+    private final UnitRepository unitRepository;
+
+    @Inject
+    IncomingPieceFinder(
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            ReadModelQueries readModelQueries,
+            RefusedAttemptPublisher refusedAttemptPublisher,
+            DespatchCountService despatchCountService,
+            UnitRepository unitRepository) {
+        this.databases = databases;
+        this.organisationDirectory = organisationDirectory;
+        this.readModelQueries = readModelQueries;
+        this.refusedAttemptPublisher = refusedAttemptPublisher;
+        this.despatchCountService = despatchCountService;
+        this.unitRepository = unitRepository;
+    }
+
+    Optional<Despatch> despatch(String named) {
+        return named.isBlank() ? Optional.empty() : despatchCountService.incoming(named);
+    }
+
+    /** A typed range counts only within the despatch: anyone can type one, and would learn the lots of goods that it never had. */
+    void count(Despatch despatch, List<DeliveryComparison.Scan> scans, Pieces missing) {
+        Pieces shipped = Pieces.of(despatch.shipped());
+        Pieces came = Pieces.NONE;
+        int unidentified = 0;
+        for (DeliveryComparison.Scan scan : scans) {
+            Pieces shown =
+                    DeliveryScanResolver.isRange(scan.typed()) ? scan.pieces().and(shipped) : scan.pieces();
+            unidentified += scan.pieces().isEmpty() ? 1 : scan.pieces().count() - shown.count();
+            came = came.or(shown);
+        }
+        despatchCountService.add(despatch.id(), came, missing, unidentified);
+    }
+
+    /** Lets the brands hear of scanned goods that were not on their way here. */
+    void noteUnexpected(OrganisationId self, DeliveryComparison comparison, Optional<PlaceInput> where) {
+        List<String> unknown = comparison.differences().stream()
+                .filter(difference -> difference.kind() == DeliveryComparison.Kind.UNKNOWN)
+                .map(DeliveryComparison.Difference::subject)
+                .toList();
+        refusedAttemptPublisher.note(
+                self, Act.RECEIVE, where.map(PlaceInput::region).orElse(""), comparison.surplus(), unknown);
+    }
+
+    List<DeliveryArrival.Coming> of(OrganisationId self) {
+        List<String> own = organisationDirectory.partyIds(self);
+        return databases.inTransaction(
+                self,
+                () -> readModelQueries.held(own, ReadModelQueries.Side.INCOMING, 0, Integer.MAX_VALUE).stream()
+                        .map(row -> coming(row))
+                        .toList());
+    }
+
+    private DeliveryArrival.Coming coming(ItemRun row) {
+        List<PackedUnit> around = unitRepository.around(row.run().state().unit());
+        return new DeliveryArrival.Coming(
+                new Pieces.Stretch(row.ref(), row.run().span()),
+                around.isEmpty() ? "" : around.get(around.size() - 1).id());
+    }
+}

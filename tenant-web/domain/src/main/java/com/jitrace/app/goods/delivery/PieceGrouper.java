@@ -1,0 +1,94 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.VisibleCodeReader;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.PartyScope;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.Goods;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Groups pieces by the brand that issued them, as entries need them, and checks the authorisation. */
+@ApplicationScoped
+class PieceGrouper {
+    private final OrganisationDirectory organisationDirectory;
+    private final VisibleCodeReader visibleCodeReader;
+    private final ReadModelQueries readModelQueries;
+    private final Clock clock;
+
+    @Inject
+    PieceGrouper(
+            OrganisationDirectory organisationDirectory,
+            VisibleCodeReader visibleCodeReader,
+            ReadModelQueries readModelQueries,
+            Clock clock) {
+        this.organisationDirectory = organisationDirectory;
+        this.visibleCodeReader = visibleCodeReader;
+        this.readModelQueries = readModelQueries;
+        this.clock = clock;
+    }
+
+    /** One share for each brand; pieces of brands for which this organisation does not work are left out. */
+    List<BrandShare> of(OrganisationId self, Pieces pieces) {
+        Map<String, Pieces> byBrand = new TreeMap<>();
+        Map<String, Set<String>> products = new TreeMap<>();
+        for (String ref : pieces.refs()) {
+            Optional<IssuedBatch> batch = visibleCodeReader.findBatch(self, ref);
+            batch.ifPresent(found -> {
+                String brand = found.brand().value();
+                Pieces some = pieces.and(Pieces.of(ref, 0, found.batchCount() - 1));
+                byBrand.merge(brand, some, Pieces::or);
+                products.computeIfAbsent(brand, b -> new HashSet<>()).add(found.productId());
+            });
+        }
+        List<BrandShare> shares = new ArrayList<>();
+        byBrand.forEach((brand, some) -> {
+            OrganisationId id = new OrganisationId(brand);
+            shares.add(new BrandShare(
+                    organisationDirectory
+                            .findParty(self, id, PartyScope.NOT_DECLINED)
+                            .orElseThrow(),
+                    id.equals(self),
+                    new Goods.Loose(some.items()),
+                    Set.copyOf(products.getOrDefault(brand, Set.of())),
+                    some.count()));
+        });
+        return shares;
+    }
+
+    /** Whether a valid authorisation covers this act; a brand needs none for its own goods. */
+    boolean mayRecord(BrandShare share, Act act, Optional<PlaceInput> where) {
+        if (share.own()) {
+            return true;
+        }
+        long now = clock.millis();
+        String region = where.map(PlaceInput::region).orElse("");
+        return readModelQueries.authorisations().stream()
+                .filter(auth -> auth.toParty().equals(share.party().id()))
+                .anyMatch(auth -> isInForce(auth, now)
+                        && auth.acts().contains(act.written())
+                        && share.products().stream().allMatch(auth::covers)
+                        && auth.regions().stream()
+                                .anyMatch(area -> area.equals("*") || AreaHierarchy.overlap(area, region)));
+    }
+
+    private static boolean isInForce(CertifiedAuthorisation auth, long now) {
+        return !auth.revoked() && auth.from() <= now && now <= auth.until();
+    }
+}

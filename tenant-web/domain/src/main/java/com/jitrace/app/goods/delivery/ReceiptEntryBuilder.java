@@ -1,0 +1,96 @@
+package com.jitrace.app.goods.delivery;
+
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.MovementRules;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.EventRecorder;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.Observe;
+import com.jitrace.chain.entry.Receive;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The entries of a counted delivery: the receipt, and observations of surplus and damaged pieces. */
+@ApplicationScoped
+class ReceiptEntryBuilder {
+    private static final String SURPLUS = "surplus";
+    private static final String DAMAGED = "damaged";
+
+    /** The goods for the entries, by brand. */
+    record Counted(List<BrandShare> arriving, List<BrandShare> surplus, List<BrandShare> damaged) {}
+
+    private final SelectionResolver resolver;
+    private final PieceGrouper pieceGrouper;
+    private final MovementRules rules;
+    private final EventRecorder eventRecorder;
+
+    @Inject
+    ReceiptEntryBuilder(
+            SelectionResolver resolver, PieceGrouper pieceGrouper, MovementRules rules, EventRecorder eventRecorder) {
+        this.resolver = resolver;
+        this.pieceGrouper = pieceGrouper;
+        this.rules = rules;
+        this.eventRecorder = eventRecorder;
+    }
+
+    Counted goods(OrganisationId self, DeliveryArrival arrival, Pieces surplus, Pieces damaged) {
+        return new Counted(arriving(self, arrival), pieceGrouper.of(self, surplus), pieceGrouper.of(self, damaged));
+    }
+
+    private List<BrandShare> arriving(OrganisationId self, DeliveryArrival arrival) {
+        List<BrandShare> arriving = new ArrayList<>(pieceGrouper.of(self, arrival.loose()));
+        arrival.units()
+                .forEach(unit -> arriving.addAll(
+                        resolver.resolve(self, new Selection.OfUnit(unit)).shares()));
+        return arriving;
+    }
+
+    /** The rules are asked about the receipt only: an observation moves nothing. */
+    List<Refusal> refusals(OrganisationId self, Counted goods, Optional<PlaceInput> where) {
+        return goods.arriving().isEmpty()
+                ? List.of()
+                : rules.firstRefusals(
+                        self, Movement.of(Movement.Procedure.COUNTED_RECEIPT, Act.RECEIVE, where, goods.arriving()));
+    }
+
+    RecordingResult receive(SignedIn who, Optional<PlaceInput> where, Counted goods) {
+        return eventRecorder.write(
+                who,
+                eventRecorder.now(Act.RECEIVE, where),
+                goods.arriving(),
+                (share, details) -> List.of(new Receive(share.goods(), details)));
+    }
+
+    /** Returns the rows of the outbox. */
+    List<Long> observeSurplus(SignedIn who, Optional<PlaceInput> where, Counted goods) {
+        return observe(who, where, goods.surplus(), SURPLUS);
+    }
+
+    /** Marks the pieces as far as the authorisation allows it, and returns the rows of the outbox. */
+    List<Long> observeDamage(SignedIn who, Optional<PlaceInput> where, Counted goods) {
+        List<BrandShare> marked = goods.damaged().stream()
+                .filter(share -> pieceGrouper.mayRecord(share, Act.OBSERVE, where))
+                .toList();
+        return observe(who, where, marked, DAMAGED);
+    }
+
+    private List<Long> observe(SignedIn who, Optional<PlaceInput> where, List<BrandShare> goods, String kind) {
+        RecordingResult observed = eventRecorder.write(
+                who,
+                eventRecorder.now(Act.OBSERVE, where),
+                goods,
+                (share, details) -> List.of(new Observe(share.goods(), kind, details)));
+        return observed instanceof RecordingResult.Waiting waiting ? waiting.outboxIds() : List.of();
+    }
+}

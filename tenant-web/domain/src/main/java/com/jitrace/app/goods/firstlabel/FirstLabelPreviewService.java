@@ -1,0 +1,60 @@
+package com.jitrace.app.goods.firstlabel;
+
+import com.jitrace.app.goods.code.CodeRevealService;
+import com.jitrace.app.goods.code.LabelAddressFinder;
+import com.jitrace.app.goods.label.LabelDesign;
+import com.jitrace.app.goods.label.LabelItem;
+import com.jitrace.app.goods.label.LabelProof;
+import com.jitrace.app.goods.label.LabelProofService;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** Draws the first label of the guided start with its real code, once its print order is approved. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class FirstLabelPreviewService {
+    /** @param link the address in its symbol */
+    public record ShownLabel(String svg, String link) {}
+
+    private final UnitOfWork unitOfWork;
+    private final FirstLabelProgressService firstLabelProgressService;
+    private final LabelProofService labelProofService;
+    private final CodeRevealService codeRevealService;
+    private final LabelAddressFinder labelAddressFinder;
+
+    @Inject
+    FirstLabelPreviewService(
+            UnitOfWork unitOfWork,
+            FirstLabelProgressService firstLabelProgressService,
+            LabelProofService labelProofService,
+            CodeRevealService codeRevealService,
+            LabelAddressFinder labelAddressFinder) {
+        this.unitOfWork = unitOfWork;
+        this.firstLabelProgressService = firstLabelProgressService;
+        this.labelProofService = labelProofService;
+        this.codeRevealService = codeRevealService;
+        this.labelAddressFinder = labelAddressFinder;
+    }
+
+    public Optional<ShownLabel> show() {
+        FirstLabel now = firstLabelProgressService.read();
+        if (!now.isReadyFor(FirstLabel.Next.SCAN)
+                || !(labelProofService.ofBatch(LabelDesign.STANDARD, now.ref(), "")
+                        instanceof LabelProof.Printable proof)) {
+            return Optional.empty();
+        }
+        OrganisationId brand = unitOfWork.user().organisation();
+        return codeRevealService
+                .item(brand, now.ref(), 0)
+                .map(item -> new ShownLabel(
+                        proof.svg(new LabelItem(now.ref(), 1, item.code().value(), "")),
+                        labelAddressFinder
+                                .of(brand)
+                                .digitalLink(item.gtin().value(), item.code().value())));
+    }
+}

@@ -1,0 +1,143 @@
+package com.jitrace.app.goods.mark;
+
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.despatch.Despatch;
+import com.jitrace.app.goods.despatch.DespatchNumberQueries;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.ResolvedSelection;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.text.ItemNumbers;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the goods that the signed-in brand means for a mark. */
+@ApplicationScoped
+class MarkTargetFinder {
+    private static final int TITLE_NAMES_MAX = 5;
+
+    /** Items or a product; neither if there are refusals. */
+    record Target(String title, Pieces items, String productId, List<Refusal> refusals) {
+        static Target of(String title, Pieces items) {
+            return new Target(title, items, "", List.of());
+        }
+
+        static Target refused(String key) {
+            return new Target("", Pieces.NONE, "", List.of(new Refusal("", key)));
+        }
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final SelectionResolver selections;
+    private final ProductCatalogue productCatalogue;
+    private final ReadModelQueries readModelQueries;
+    private final DespatchNumberQueries despatchNumberQueries;
+
+    @Inject
+    MarkTargetFinder(
+            UnitOfWork unitOfWork,
+            SelectionResolver selections,
+            ProductCatalogue productCatalogue,
+            ReadModelQueries readModelQueries,
+            DespatchNumberQueries despatchNumberQueries) {
+        this.unitOfWork = unitOfWork;
+        this.selections = selections;
+        this.productCatalogue = productCatalogue;
+        this.readModelQueries = readModelQueries;
+        this.despatchNumberQueries = despatchNumberQueries;
+    }
+
+    Target find(GoodsName name) {
+        String text = name.text();
+        if (text.isEmpty()) {
+            return Target.refused("goods-mark.no-goods");
+        }
+        return switch (name.kind()) {
+            case CODES ->
+                ofLabels(text.lines()
+                        .map(String::strip)
+                        .filter(line -> !line.isEmpty())
+                        .toList());
+            case DESPATCH -> ofDespatch(unitOfWork.inTransaction(() -> despatchNumberQueries.sentAs(text)));
+            case BATCH ->
+                unitOfWork
+                        .inTransaction(() -> readModelQueries.batch(AsciiColumn.searchValue(text)))
+                        .map(batch -> Target.of(batch.ref(), Pieces.of(batch.ref(), 0, batch.count() - 1)))
+                        .orElseGet(() -> Target.refused("goods-mark.no-batch"));
+            case PRODUCT ->
+                Gtin.read(text)
+                        .flatMap(gtin ->
+                                productCatalogue.withGtin(unitOfWork.user().organisation(), gtin.value()))
+                        .map(product -> new Target(product.name(), Pieces.NONE, product.id(), List.of()))
+                        .orElseGet(() -> Target.refused("goods-mark.no-product"));
+        };
+    }
+
+    /** Those of the items that a buyer has by the record. */
+    Pieces sold(Pieces items) {
+        return items.and(Pieces.of(items.refs().stream()
+                .flatMap(ref -> readModelQueries.runs(ref).stream()
+                        .filter(run -> run.state().status().equals(ItemState.SOLD))
+                        .map(run -> new Pieces.Stretch(ref, new Run.Span(run.first(), run.last()))))
+                .toList()));
+    }
+
+    private static Target ofDespatch(List<Despatch> found) {
+        return found.size() == 1
+                ? Target.of(
+                        found.getFirst().number(), Pieces.of(found.getFirst().shipped()))
+                : Target.refused(found.isEmpty() ? "goods-mark.no-despatch" : "goods-mark.several-despatches");
+    }
+
+    private Target ofLabels(List<String> lines) {
+        List<Selection.Range> numbered = lines.stream()
+                .flatMap(line -> ItemNumbers.read(line).stream())
+                .map(items -> new Selection.Range(items.ref(), items.first(), items.last()))
+                .toList();
+        Selection.Codes labels = Selection.Codes.of(
+                lines.stream().filter(line -> ItemNumbers.read(line).isEmpty()).collect(Collectors.joining("\n")));
+        List<ResolvedSelection> found = Stream.<Selection>concat(
+                        Stream.of(new Selection.OfRanges(numbered)).filter(any -> !numbered.isEmpty()),
+                        Stream.of(labels).filter(any -> !labels.typed().isEmpty()))
+                .map(selection -> selections.asItems(unitOfWork.user().organisation(), selection))
+                .toList();
+        Pieces items = BrandShare.looseItemsOf(found.stream()
+                .flatMap(one -> one.shares().stream())
+                .filter(BrandShare::own)
+                .toList());
+        return new Target(
+                title(labels, items),
+                items,
+                "",
+                found.stream().flatMap(one -> one.refusals().stream()).toList());
+    }
+
+    /** Codes are secret, so items are named by their numbers. */
+    private static String title(Selection.Codes labels, Pieces items) {
+        List<String> units = labels.typed().stream()
+                .flatMap(label -> Sscc.read(label).stream())
+                .map(Sscc::value)
+                .toList();
+        List<String> names = !units.isEmpty() && units.size() == labels.typed().size()
+                ? units
+                : items.stretches().stream()
+                        .map(some -> some.ref() + " " + (some.span().first() + 1)
+                                + (some.count() == 1 ? "" : "–" + (some.span().last() + 1)))
+                        .toList();
+        return names.stream()
+                .limit(TITLE_NAMES_MAX)
+                .collect(Collectors.joining(", ", "", names.size() > TITLE_NAMES_MAX ? ", …" : ""));
+    }
+}

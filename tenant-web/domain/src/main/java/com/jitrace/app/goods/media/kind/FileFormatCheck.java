@@ -1,0 +1,49 @@
+package com.jitrace.app.goods.media.kind;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Determines the kind of a file from its bytes and checks it completely. The file's name and declared type are ignored. */
+public sealed interface FileFormatCheck {
+    /** A complete file of this kind. */
+    record Whole(MediaKind kind) implements FileFormatCheck {}
+
+    /**
+     * Refused.
+     *
+     * @param kind the probable kind, when it is known
+     */
+    record Faulty(FileFault fault, Optional<MediaKind> kind) implements FileFormatCheck {}
+
+    /** Checks the file; throws only when it cannot be read from the disk. */
+    static FileFormatCheck of(Path path) {
+        try (FileBytes file = FileBytes.of(path)) {
+            Optional<MediaKind> kind = kind(file);
+            Optional<FileFault> fault =
+                    kind.map(known -> fault(known, file)).orElseGet(() -> Optional.of(FileFault.UNKNOWN));
+            return fault.<FileFormatCheck>map(wrong -> new Faulty(wrong, kind))
+                    .orElseGet(() -> new Whole(kind.orElseThrow()));
+        }
+    }
+
+    private static Optional<MediaKind> kind(FileBytes file) {
+        if (PdfFile.begins(file)) {
+            return Optional.of(MediaKind.PDF);
+        } else if (Mp4File.begins(file)) {
+            return Optional.of(MediaKind.MP4);
+        }
+        return WebmFile.begins(file) ? Optional.of(MediaKind.WEBM) : Optional.empty();
+    }
+
+    private static Optional<FileFault> fault(MediaKind kind, FileBytes file) {
+        if (file.length() > kind.bytesMax()) {
+            return Optional.of(FileFault.TOO_LARGE);
+        }
+        return switch (kind) {
+            case PDF -> new PdfFile(file).fault();
+            case MP4 -> new Mp4File(file).fault();
+            case WEBM -> new WebmFile(file).fault();
+            case JPEG -> Optional.of(FileFault.UNKNOWN);
+        };
+    }
+}

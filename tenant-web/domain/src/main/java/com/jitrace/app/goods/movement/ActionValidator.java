@@ -1,0 +1,142 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.goods.custody.WholeUnitFinder;
+import com.jitrace.app.goods.despatch.DespatchRecorder;
+import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.LabelledRelease;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.unit.UnitNumber;
+import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Checks what a step says beside its goods: the days of its lot, its addressee and papers, the number of its new unit, and its time. */
+@ApplicationScoped
+class ActionValidator {
+
+    private final Databases databases;
+    private final PartnerLookup partnerLookup;
+    private final LotRepository lotRepository;
+    private final LaterReturnValidator laterReturnValidator;
+    private final ShipmentPreparer shipmentPreparer;
+    private final OrganisationDirectory organisationDirectory;
+
+    @Inject
+    ActionValidator(
+            Databases databases,
+            PartnerLookup partnerLookup,
+            LotRepository lotRepository,
+            LaterReturnValidator laterReturnValidator,
+            ShipmentPreparer shipmentPreparer,
+            OrganisationDirectory organisationDirectory) {
+        this.organisationDirectory = organisationDirectory;
+        this.shipmentPreparer = shipmentPreparer;
+        this.databases = databases;
+        this.partnerLookup = partnerLookup;
+        this.lotRepository = lotRepository;
+        this.laterReturnValidator = laterReturnValidator;
+    }
+
+    void check(MovementDraft draft, StepRound round) {
+        Map<String, Boolean> openWays = new HashMap<>();
+        for (PlannedStep one : round.accepted()) {
+            List<Refusal> refusals = switch (one.action()) {
+                case Action.Release release ->
+                    ofRelease(draft, one, release).stream().toList();
+                case Action.Ship ship -> ofShipment(draft, one, ship, openWays);
+                case Action.Pack pack ->
+                    ofBarcode(one, pack).or(() -> ofPacking(draft, pack)).stream()
+                            .toList();
+                default -> List.of();
+            };
+            refusals.forEach(one::refuse);
+        }
+        shipmentPreparer.check(round);
+        laterReturnValidator.refuseOlderSales(draft.self, round);
+    }
+
+    private Optional<Refusal> ofRelease(MovementDraft draft, PlannedStep one, Action.Release release) {
+        if (release.lot().isEmpty()) {
+            return release.days()
+                    .expires()
+                    .or(release.days()::bestBefore)
+                    .map(day -> new Refusal("", "capture.expiry-needs-lot"));
+        }
+        String lot = release.lot().get();
+        String key = MovementDraft.lotKey(one.products(), lot);
+        LotDays known = draft.lotDays.computeIfAbsent(
+                key,
+                first -> databases
+                        .readOnly(
+                                one.goods.getFirst().party().tenant(),
+                                () -> lotRepository.find(
+                                        one.products().iterator().next(), lot))
+                        .map(ProductionLot::days)
+                        .orElse(LotDays.NONE));
+        LotDays all = known.or(release.days());
+        Optional<Refusal> refusal = LabelledRelease.contradiction(lot, known, release.days())
+                .or(() -> all.made().filter(all::isExpiredOn).map(made -> new Refusal("", "lots.order")));
+        draft.lotDays.put(key, refusal.isEmpty() ? all : known);
+        return refusal;
+    }
+
+    private List<Refusal> ofShipment(
+            MovementDraft draft, PlannedStep one, Action.Ship ship, Map<String, Boolean> openWays) {
+        List<String> torn = ship.partialCase() == ShipGoods.PartialCase.ASK
+                ? new WholeUnitFinder(draft.goods, Act.SHIP, one.goods).opened()
+                : List.of();
+        if (!torn.isEmpty()) {
+            return torn.stream()
+                    .map(unit -> BlockedGoods.of(BlockReason.TORN, NamedGoods.unit(unit), "")
+                            .refusal())
+                    .toList();
+        }
+        boolean allowed = one.goods.stream()
+                .map(BrandShare::party)
+                .allMatch(from -> openWays.computeIfAbsent(
+                        from.id() + ship.to(), first -> partnerLookup.mayShip(from, ship.to())));
+        return allowed
+                ? DespatchRecorder.refusals(ship.advice())
+                : List.of(new Refusal("", "partners.not-for-shipping"));
+    }
+
+    /** The brand's GTIN on a carton is the same on each. */
+    private Optional<Refusal> ofBarcode(PlannedStep one, Action.Pack pack) {
+        return pack.label()
+                .map(UnitNumber::value)
+                .filter(number -> Gtin.read(number)
+                        .filter(gtin -> one.goods.stream()
+                                .flatMap(share ->
+                                        organisationDirectory.find(share.party().tenant()).stream())
+                                .anyMatch(brand -> gtin.isUnder(brand.prefixes())))
+                        .isPresent())
+                .map(number -> new Refusal(number, "capture.sscc-is-gtin"));
+    }
+
+    /** A number can be used again after a year, or when its unit is empty. */
+    private static Optional<Refusal> ofPacking(MovementDraft draft, Action.Pack pack) {
+        return pack.label()
+                .map(UnitNumber::value)
+                .filter(number -> pack.target() == Action.Pack.Target.NEW && draft.recentNumbers.contains(number))
+                .filter(number -> !draft.goods
+                        .contents(draft.unitId(number).orElseThrow())
+                        .isEmpty())
+                .map(number -> new Refusal(number, "capture.sscc-in-use"));
+    }
+}

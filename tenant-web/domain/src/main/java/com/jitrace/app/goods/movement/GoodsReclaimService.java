@@ -1,0 +1,84 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.EventRecorder;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.Ship;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Lets a brand order the shipment of all that some partners hold or expect, without their help. Custody changes only when the receiver has
+ * counted the goods in; until then nobody can sell them.
+ */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class GoodsReclaimService {
+
+    private final UnitOfWork unitOfWork;
+    private final OrganisationDirectory organisationDirectory;
+    private final MovementRules rules;
+    private final EventRecorder eventRecorder;
+    private final MovementQueries movementQueries;
+    private final BatchQueries batchQueries;
+    private final UnitRepository unitRepository;
+
+    @Inject
+    GoodsReclaimService(
+            UnitOfWork unitOfWork,
+            OrganisationDirectory organisationDirectory,
+            MovementRules rules,
+            EventRecorder eventRecorder,
+            MovementQueries movementQueries,
+            BatchQueries batchQueries,
+            UnitRepository unitRepository) {
+        this.unitOfWork = unitOfWork;
+        this.organisationDirectory = organisationDirectory;
+        this.rules = rules;
+        this.eventRecorder = eventRecorder;
+        this.movementQueries = movementQueries;
+        this.batchQueries = batchQueries;
+        this.unitRepository = unitRepository;
+    }
+
+    /** @param to the brand's own party, or a partner that the caller has checked */
+    public RecordingResult reclaim(Set<String> partners, String to) {
+        SignedIn who = unitOfWork.user();
+        Party brand = organisationDirectory.ownParty(who.organisation()).orElseThrow();
+        Map<String, List<BrandShare>> stock = unitOfWork.inTransaction(
+                () -> new PartnerStock(movementQueries, batchQueries, unitRepository, brand, partners).shares());
+        if (stock.isEmpty()) {
+            return new RecordingResult.Waiting(List.of(), 0);
+        }
+        List<BrandShare> all = stock.values().stream().flatMap(List::stream).toList();
+        List<Refusal> refusals = rules.firstRefusals(
+                who.organisation(),
+                Movement.of(Movement.Procedure.BRAND_ORDER, Act.SHIP, Optional.empty(), all)
+                        .to(to));
+        return unitOfWork.inTransaction(MovementPlan.unless(refusals, () -> {
+                    EventRecorder.Entries entries = eventRecorder.begin(Act.SHIP.written());
+                    EventRecorder.Event event = eventRecorder.now(Act.SHIP, Optional.empty());
+                    stock.forEach((from, shares) -> shares.forEach(held -> entries.add(
+                            event,
+                            held,
+                            Optional.empty(),
+                            (share, details) -> List.of(new Ship(share.goods(), to, Optional.of(from), details)))));
+                    return entries.send(who);
+                })
+                .writer());
+    }
+}

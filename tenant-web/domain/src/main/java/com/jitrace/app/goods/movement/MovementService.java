@@ -1,0 +1,184 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.custody.RefusedAttemptPublisher;
+import com.jitrace.app.goods.movement.command.MovementCommand;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.RefusalRollbackException;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.idempotency.KeyedAnswer;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Checks and records commands, and lists of steps from any door. A selection may contain items of several brands: each brand's share is signed by the party as which this
+ * organisation acts for that brand. What the validators would certainly refuse is refused before anything is written.
+ */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class MovementService {
+    private final UnitOfWork unitOfWork;
+    private final MovementPlanner planner;
+    private final StepChecker checker;
+    private final StepWriter writer;
+    private final RefusedAttemptPublisher refusedAttemptPublisher;
+    private final SaleBatcher saleBatcher;
+    private final MovementRoles movementRoles;
+
+    @Inject
+    MovementService(
+            UnitOfWork unitOfWork,
+            MovementPlanner planner,
+            StepChecker checker,
+            StepWriter writer,
+            RefusedAttemptPublisher refusedAttemptPublisher,
+            SaleBatcher saleBatcher,
+            MovementRoles movementRoles) {
+        this.unitOfWork = unitOfWork;
+        this.planner = planner;
+        this.checker = checker;
+        this.writer = writer;
+        this.refusedAttemptPublisher = refusedAttemptPublisher;
+        this.saleBatcher = saleBatcher;
+        this.movementRoles = movementRoles;
+    }
+
+    /** For a caller that refuses a role before it reads the request. */
+    public void requireRightToRelease() {
+        movementRoles.require(unitOfWork, Act.RELEASE);
+    }
+
+    /** The known reasons against the command; writes nothing. */
+    public List<Refusal> check(MovementCommand command) {
+        movementRoles.require(unitOfWork, command);
+        return planner.plan(unitOfWork.user(), command, Map.of()) instanceof MovementPlan.Refused refused
+                ? refused.refusals()
+                : List.of();
+    }
+
+    /** Checks the command, and writes its decision in one transaction of the organisation's database. */
+    public RecordingResult record(MovementCommand command) {
+        return record(command, Map.of());
+    }
+
+    /** @param values of packs' fields by {@code pack.attribute}, for a release, shipment, receipt, sale, return or business step */
+    public RecordingResult record(MovementCommand command, Map<String, String> values) {
+        if (command instanceof SellGoods sale) {
+            return sell(sale, values, Optional.empty());
+        }
+        SignedIn who = unitOfWork.user();
+        movementRoles.require(unitOfWork, command);
+        return recordAlone(who, command, values);
+    }
+
+    /** The same for a sale, whose request may have an idempotency key. */
+    public RecordingResult sell(
+            SellGoods sale, Map<String, String> values, Optional<KeyedAnswer<RecordingResult.Waiting>> keyed) {
+        SignedIn who = unitOfWork.user();
+        movementRoles.require(unitOfWork, sale);
+        return saleBatcher.record(who, sale, values, keyed, () -> recordAlone(who, sale, values));
+    }
+
+    private RecordingResult recordAlone(SignedIn who, MovementCommand command, Map<String, String> values) {
+        MovementPlan plan = planner.plan(who, command, values);
+        if (!(plan instanceof MovementPlan.Refused refused)) {
+            return unitOfWork.inDatabaseOf(who.organisation(), plan.writer());
+        }
+        if (command instanceof SellGoods sale) {
+            refusedAttemptPublisher.note(
+                    who.organisation(), Act.SELL, sale.where().region(), refused.refusals());
+        } else if (command instanceof ReceiveGoods receipt) {
+            refusedAttemptPublisher.note(
+                    who.organisation(),
+                    Act.RECEIVE,
+                    receipt.where().map(PlaceInput::region).orElse(""),
+                    refused.refusals());
+        }
+        return new RecordingResult.NotRecorded(refused.refusals());
+    }
+
+    /**
+     * Checks each step against the goods as the accepted steps before it leave them. It records nothing, but a brand hears of its goods in another
+     * partner's list.
+     */
+    public CheckedSteps check(List<Step> steps) {
+        SignedIn who = userFor(steps);
+        CheckedSteps checked = checker.check(who.organisation(), steps);
+        for (Act act : List.of(Act.SELL, Act.RECEIVE)) {
+            List<CheckedSteps.RefusedStep> refused = checked.refused().stream()
+                    .filter(one -> one.step().act() == act
+                            && !one.follows()
+                            && !one.step().action().forPartner())
+                    .toList();
+            List<String> regions = refused.stream()
+                    .map(one -> one.step().where().map(PlaceInput::region).orElse(""))
+                    .distinct()
+                    .toList();
+            refusedAttemptPublisher.note(
+                    who.organisation(),
+                    act,
+                    regions.size() == 1 ? regions.getFirst() : "",
+                    refused.stream().flatMap(one -> one.refusals().stream()).toList());
+        }
+        return checked;
+    }
+
+    private SignedIn userFor(List<Step> steps) {
+        SignedIn who = unitOfWork.user();
+        steps.stream().map(Step::act).distinct().forEach(act -> movementRoles.require(unitOfWork, act));
+        return who;
+    }
+
+    /**
+     * Records the accepted steps of a list that was checked just now, as one decision.
+     *
+     * @param transaction the caller's work in that transaction, such as a guard against repeats; it calls the supplier at most once to write the
+     *     rows, and is repeated when the transaction loses a race
+     */
+    public <T> T record(CheckedSteps list, Function<Supplier<RecordingResult>, T> transaction) {
+        SignedIn who = userFor(list.accepted());
+        Supplier<RecordingResult> write = writer.of(who, list);
+        return unitOfWork.inDatabaseOf(who.organisation(), () -> transaction.apply(() -> write.get()));
+    }
+
+    /**
+     * Records the accepted steps of several checked lists in their order, all or none.
+     *
+     * @param first the caller's work in that transaction; a refusal stops it
+     * @return why nothing was recorded; empty when all was
+     */
+    public List<Refusal> recordAll(List<CheckedSteps> lists, Supplier<Optional<Refusal>> first) {
+        List<Supplier<RecordingResult>> writers = lists.stream()
+                .filter(list -> !list.accepted().isEmpty())
+                .map(list -> writer.of(userFor(list.accepted()), list))
+                .toList();
+        try {
+            return unitOfWork.inTransaction(() -> {
+                first.get().ifPresent(refusal -> {
+                    throw new RefusalRollbackException(List.of(refusal));
+                });
+                for (Supplier<RecordingResult> write : writers) {
+                    if (write.get() instanceof RecordingResult.NotRecorded not) {
+                        throw new RefusalRollbackException(not.refusals());
+                    }
+                }
+                return List.of();
+            });
+        } catch (RefusalRollbackException e) {
+            return e.refusals();
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.despatch.DespatchRecorder;
+import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.ManufacturerSupplies;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
+import com.jitrace.chain.entry.Goods;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** What shipments need beside their entries: a despatch for their numbers, and a supply if the addressee is another brand than that of the goods. */
+@ApplicationScoped
+class ShipmentPreparer {
+    private final OrganisationDirectory organisationDirectory;
+    private final SelectionResolver resolver;
+    private final ManufacturerSupplies supplies;
+    private final DespatchRecorder despatchRecorder;
+
+    @Inject
+    ShipmentPreparer(
+            OrganisationDirectory organisationDirectory,
+            SelectionResolver resolver,
+            ManufacturerSupplies supplies,
+            DespatchRecorder despatchRecorder) {
+        this.despatchRecorder = despatchRecorder;
+        this.organisationDirectory = organisationDirectory;
+        this.resolver = resolver;
+        this.supplies = supplies;
+    }
+
+    /** The same steps, with a supply in place of each shipment to another brand. */
+    List<Step> recognise(OrganisationId self, List<Step> steps) {
+        Map<String, Optional<Party>> byAddressee = new HashMap<>();
+        return steps.stream()
+                .map(step -> step.action() instanceof Action.Ship ship && !ship.forPartner()
+                        ? byAddressee
+                                .computeIfAbsent(ship.to(), to -> asSupplierOf(self, to))
+                                .filter(party -> isOfOtherBrands(party, step.goods()))
+                                .map(party -> new Step(
+                                        step.row(),
+                                        new Action.Supply(party.id(), ship.advice()),
+                                        step.goods(),
+                                        step.where(),
+                                        step.at(),
+                                        step.values()))
+                                .orElse(step)
+                        : step)
+                .toList();
+    }
+
+    private Optional<Party> asSupplierOf(OrganisationId self, String addressee) {
+        return organisationDirectory
+                .partyById(AsciiColumn.searchValue(addressee))
+                .filter(to ->
+                        to.tenant().equals(to.organisation()) && !to.tenant().equals(self))
+                .flatMap(brand -> organisationDirectory.findParty(self, brand.tenant(), PartyScope.NOT_DECLINED))
+                .filter(supplies::hasApprovedSources);
+    }
+
+    private boolean isOfOtherBrands(Party supplier, Selection goods) {
+        List<BrandShare> shares =
+                resolver.resolve(supplier.organisation(), goods).shares();
+        return !shares.isEmpty()
+                && shares.stream().noneMatch(share -> share.party().id().equals(supplier.id()));
+    }
+
+    void check(StepRound round) {
+        List<PlannedStep> all = round.accepted().stream()
+                .filter(one -> one.action() instanceof Action.Supply)
+                .toList();
+        for (List<PlannedStep> alike : StepRound.grouped(
+                        all, one -> List.of(one.action(), one.step.where(), one.products()))
+                .values()) {
+            Action.Supply supply = (Action.Supply) alike.getFirst().action();
+            List<Refusal> refusals = new ArrayList<>(DespatchRecorder.refusals(supply.advice()));
+            refusals.addAll(alike.getFirst()
+                    .step
+                    .where()
+                    .map(where -> supplies.refusals(
+                            supply, where, ItemLists.joined(alike.stream().flatMap(one -> one.items().stream()))))
+                    .orElse(List.of(new Refusal("", "supply.needs-place"))));
+            alike.forEach(one -> refusals.forEach(one::refuse));
+        }
+    }
+
+    /** Of the shipments that have numbers; call it outside transactions. */
+    Map<String, DespatchRecorder.Receiver> addressees(List<PlannedEntry> entries) {
+        Map<String, DespatchRecorder.Receiver> advised = new HashMap<>();
+        for (PlannedEntry entry : entries) {
+            if (entry.action() instanceof Action.Ship ship && ship.advice().hasNumber()) {
+                advised.computeIfAbsent(ship.to(), despatchRecorder::addressee);
+            }
+        }
+        return advised;
+    }
+
+    void write(
+            List<PlannedEntry> entries, RecordingResult.Waiting sent, Map<String, DespatchRecorder.Receiver> advised) {
+        Map<Goods, DespatchRecorder.Addressed> advices = new LinkedHashMap<>();
+        for (PlannedEntry entry : entries) {
+            if (entry.action() instanceof Action.Ship ship && ship.advice().hasNumber()) {
+                advices.put(
+                        entry.share().goods(),
+                        new DespatchRecorder.Addressed(
+                                entry.share().party(), Objects.requireNonNull(advised.get(ship.to())), ship.advice()));
+            }
+        }
+        despatchRecorder.note(sent, advices);
+        beginSupplies(entries, sent.outboxIds());
+    }
+
+    private void beginSupplies(List<PlannedEntry> entries, List<Long> rows) {
+        List<PlannedEntry> all = entries.stream()
+                .filter(one -> one.action() instanceof Action.Supply)
+                .toList();
+        StepRound.grouped(
+                        all,
+                        one -> Map.entry(
+                                (Action.Supply) one.action(),
+                                one.event().where().orElseThrow()))
+                .forEach((shipment, alike) -> supplies.begin(
+                        shipment.getKey(),
+                        shipment.getValue(),
+                        BrandShare.itemsOf(
+                                alike.stream().map(PlannedEntry::share).toList()),
+                        rows));
+    }
+}

@@ -1,0 +1,86 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.custody.RefusedAttemptPublisher;
+import com.jitrace.app.goods.movement.command.ReturnGoods;
+import com.jitrace.app.goods.movement.command.SellGoods;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.LastPlaceService;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.idempotency.KeyedAnswer;
+import com.jitrace.app.organisation.site.Site;
+import com.jitrace.app.organisation.site.SiteQueries;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The till of a shop: its staff sell and take back at its place, also clerks, who can record nothing else. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.CLERK})
+public class ShopSaleService {
+    private final UnitOfWork unitOfWork;
+    private final SiteQueries siteQueries;
+    private final MovementPlanner planner;
+    private final RefusedAttemptPublisher refusedAttemptPublisher;
+    private final LastPlaceService lastPlaceService;
+    private final SaleBatcher saleBatcher;
+
+    @Inject
+    ShopSaleService(
+            UnitOfWork unitOfWork,
+            SiteQueries siteQueries,
+            MovementPlanner planner,
+            RefusedAttemptPublisher refusedAttemptPublisher,
+            LastPlaceService lastPlaceService,
+            SaleBatcher saleBatcher) {
+        this.saleBatcher = saleBatcher;
+        this.lastPlaceService = lastPlaceService;
+        this.unitOfWork = unitOfWork;
+        this.siteQueries = siteQueries;
+        this.planner = planner;
+        this.refusedAttemptPublisher = refusedAttemptPublisher;
+    }
+
+    /** The open shop at which the signed-in person works. */
+    public Optional<Site> shop() {
+        return siteQueries.of(unitOfWork.user()).filter(Site::sells);
+    }
+
+    public RecordingResult sell(Selection.Codes goods, Optional<KeyedAnswer<RecordingResult.Waiting>> keyed) {
+        SignedIn who = unitOfWork.user();
+        return atShop(place -> {
+            SellGoods sale = new SellGoods(goods, place);
+            return saleBatcher.record(who, sale, Map.of(), keyed, () -> sellAlone(who, sale));
+        });
+    }
+
+    private RecordingResult sellAlone(SignedIn who, SellGoods sale) {
+        MovementPlan plan = planner.plan(who, sale, Map.of());
+        if (plan instanceof MovementPlan.Refused refused) {
+            refusedAttemptPublisher.note(
+                    who.organisation(), Act.SELL, sale.where().region(), refused.refusals());
+        }
+        return unitOfWork.inTransaction(plan.writer());
+    }
+
+    public RecordingResult takeBack(Selection.Codes goods) {
+        return atShop(place -> unitOfWork.inTransaction(
+                planner.plan(unitOfWork.user(), new ReturnGoods(goods, Optional.of(place)), Map.of())
+                        .writer()));
+    }
+
+    private RecordingResult atShop(Function<PlaceInput, RecordingResult> record) {
+        return shop().map(lastPlaceService::place)
+                .map(record)
+                .orElseGet(() -> new RecordingResult.NotRecorded(List.of(new Refusal("", "till.no-shop"))));
+    }
+}

@@ -1,0 +1,116 @@
+package com.jitrace.app.goods.movement;
+
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.custody.CustodyCheck;
+import com.jitrace.app.goods.custody.WholeUnitFinder;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.AuthorisationChoice;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Predicts whether the validators would refuse steps, and names the goods and the reason. They still decide: something can change between this check
+ * and the block.
+ */
+@ApplicationScoped
+class StepCustodyChecker {
+
+    /** Some business steps are recorded for sold items, which only the brand's record knows; the rule for packs decides. */
+    private static final Set<BlockReason> MAYBE_SOLD = Set.of(BlockReason.SOLD, BlockReason.NOT_HELD);
+
+    private final Databases databases;
+    private final AuthorisationChoice authorisations;
+    private final PartnerStepCheck forPartners;
+
+    @Inject
+    StepCustodyChecker(Databases databases, AuthorisationChoice authorisations, PartnerStepCheck forPartners) {
+        this.forPartners = forPartners;
+        this.databases = databases;
+        this.authorisations = authorisations;
+    }
+
+    /** Also finds what each step moves: items of similar steps that fill a unit move as that unit. */
+    void check(MovementDraft draft, StepRound round) {
+        Map<String, String> packers = new HashMap<>();
+        for (List<PlannedStep> alike : round.alike()) {
+            PlannedStep first = alike.getFirst();
+            WholeUnitFinder whole = new WholeUnitFinder(
+                    draft.goods,
+                    first.action().forPartner() ? Act.SHIP : first.step.act(),
+                    first.keepsUnits()
+                            ? alike.stream().flatMap(one -> one.goods.stream()).toList()
+                            : List.of());
+            for (PlannedStep one : alike) {
+                one.moved = whole.divide(one.goods);
+                if (!one.target.isEmpty()) {
+                    checkContents(
+                            one,
+                            packers.computeIfAbsent(
+                                    one.target,
+                                    unit -> one.goods.getFirst().party().id()));
+                }
+                if (one.isAccepted() && !one.action().forPartner() && one.predictable && draft.goods.isReliable()) {
+                    one.moved.forEach(share -> checkShare(draft, one, share));
+                    draft.mayBeOutdated |= !one.isAccepted();
+                }
+            }
+        }
+        List<PlannedStep> ofPartners = round.accepted().stream()
+                .filter(one -> one.action().forPartner())
+                .toList();
+        if (!ofPartners.isEmpty()) {
+            forPartners.check(draft, ofPartners);
+        }
+    }
+
+    private static void checkContents(PlannedStep one, String packer) {
+        if (one.goods.stream().anyMatch(share -> !share.party().id().equals(packer))) {
+            one.refuse(new Refusal("", "capture.one-brand"));
+        } else if (BrandShare.unitsOf(one.moved).contains(one.target)) {
+            one.refuse(new Refusal(one.targetName().orElseThrow(), "capture.in-itself"));
+        }
+    }
+
+    private void checkShare(MovementDraft draft, PlannedStep one, BrandShare share) {
+        Act act = one.step.act();
+        CustodyCheck check = new CustodyCheck(draft.goods, share.party().id(), share.own());
+        if (!one.target.isEmpty()) {
+            check.around(act, one.target).map(BlockedGoods::refusal).ifPresent(one::refuseTarget);
+        }
+        check.items(act, share.items(), one.target).stream()
+                .filter(blocked -> act != Act.OBSERVE || !MAYBE_SOLD.contains(blocked.why()))
+                .forEach(blocked -> one.refuse(blocked.refusal()));
+        share.unit()
+                .flatMap(unit -> check.unit(act, unit, one.target, () -> mayUnpack(draft, one, share)))
+                .ifPresent(blocked -> one.refuse(asNamed(one, blocked.refusal())));
+    }
+
+    private boolean mayUnpack(MovementDraft draft, PlannedStep one, BrandShare share) {
+        return share.own()
+                || databases
+                        .readOnly(draft.self, () -> authorisations.refusal(Act.UNPACK, one.step.where(), share))
+                        .isEmpty();
+    }
+
+    /** A row with one item hears of that item, also if it fills a unit together with other rows. */
+    static Refusal asNamed(PlannedStep one, Refusal ofUnit) {
+        if (one.step.goods() instanceof Selection.Found found
+                && found.units().isEmpty()
+                && found.items().size() == 1) {
+            IssuedItem item = found.items().getFirst();
+            return ofUnit.about(NamedGoods.items(item.ref(), item.index(), item.index()));
+        }
+        return ofUnit;
+    }
+}

@@ -1,0 +1,138 @@
+package com.jitrace.app.goods.movement.rule;
+
+import com.jitrace.app.extension.OwnRules;
+import com.jitrace.app.goods.context.ContextQuery;
+import com.jitrace.app.goods.context.ItemContextFactory;
+import com.jitrace.app.goods.context.ItemGroup;
+import com.jitrace.app.goods.context.ItemSteps;
+import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.expected.ItemMap;
+import com.jitrace.app.goods.movement.Movement;
+import com.jitrace.app.goods.movement.StepInput;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.spi.Circumstances;
+import com.jitrace.spi.ProcessStep;
+import com.jitrace.spi.packfile.Fact;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the goods of a planned movement as their brand's packs see them. */
+@ApplicationScoped
+class PlannedGoodsReader {
+    record Found(String brandParty, List<ItemGroup> groups) {
+        static final Found NONE = new Found("", List.of());
+    }
+
+    private final Databases databases;
+    private final OrganisationDirectory organisationDirectory;
+    private final SelectionResolver resolver;
+    private final ItemContextFactory itemContextFactory;
+    private final PendingStepQueries pending;
+    private final Clock clock;
+
+    @Inject
+    PlannedGoodsReader(
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            SelectionResolver resolver,
+            ItemContextFactory itemContextFactory,
+            PendingStepQueries pending,
+            Clock clock) {
+        this.pending = pending;
+        this.databases = databases;
+        this.organisationDirectory = organisationDirectory;
+        this.resolver = resolver;
+        this.itemContextFactory = itemContextFactory;
+        this.clock = clock;
+    }
+
+    /** Items of one batch, and the lot that this step or an earlier one of its list gives them, or "". */
+    private record BatchAndLot(String ref, String lot) {}
+
+    /** @param own the brand's own rules, if they are asked too */
+    Found of(OrganisationId self, Movement movement, BrandShare share, Optional<OwnRules> own) {
+        OrganisationId brand = share.party().tenant();
+        String brandParty = organisationDirectory.brandParty(brand);
+        StepInput input = movement.input();
+        Map<BatchAndLot, List<BatchItems>> items =
+                input.earlier().of(BrandShare.itemsOf(resolver.opened(self, share))).stream()
+                        .collect(Collectors.groupingBy(
+                                part -> new BatchAndLot(
+                                        part.ref(),
+                                        part.value()
+                                                .release()
+                                                .flatMap(Action.Release::lot)
+                                                .orElse(input.lot())),
+                                LinkedHashMap::new,
+                                Collectors.mapping(ItemMap.Part::items, Collectors.toList())));
+        PlannedContexts planned = new PlannedContexts(input, share.party().id(), brandParty);
+        ItemMap<List<ProcessStep>> notFinal = own.filter(rules -> rules.uses(Fact.Scope.LAST))
+                .map(rules -> pending.of(self, share, rules, clock.instant()))
+                .orElseGet(() -> new ItemMap<>(List.of()));
+        Set<String> markets = movement.addressee().isEmpty()
+                ? Set.of()
+                : databases.readOnly(brand, () -> itemContextFactory.markets(movement.addressee(), clock.instant()));
+        List<ItemGroup> groups = new ArrayList<>();
+        items.forEach((key, some) -> {
+            ContextQuery query = new ContextQuery(
+                    ContextQuery.Purpose.RULES,
+                    brandParty,
+                    "",
+                    clock.instant(),
+                    movement.where().map(PlaceInput::region).orElse(""),
+                    key.lot());
+            List<Run.Span> spans = Run.Span.of(ItemLists.joined(some.stream()).getFirst());
+            databases.readOnly(brand, () -> itemContextFactory.of(query.withOwn(own), key.ref(), spans)).stream()
+                    .flatMap(group -> asked(group, notFinal, checkpoint(movement), markets))
+                    .forEach(group -> groups.addAll(planned.of(group)));
+        });
+        return new Found(brandParty, groups);
+    }
+
+    private static Circumstances.Checkpoint checkpoint(Movement movement) {
+        if (movement.procedure() == Movement.Procedure.GATE && movement.act() == Act.RECEIVE) {
+            return Circumstances.Checkpoint.GATE;
+        }
+        return movement.procedure() == Movement.Procedure.ASSEMBLY && movement.act() == Act.RELEASE
+                ? Circumstances.Checkpoint.FINAL_CHECK
+                : Circumstances.Checkpoint.NONE;
+    }
+
+    /** Divides a group where its pending steps differ. Installed packs are promised final steps only. */
+    private static Stream<ItemGroup> asked(
+            ItemGroup group,
+            ItemMap<List<ProcessStep>> notFinal,
+            Circumstances.Checkpoint checkpoint,
+            Set<String> markets) {
+        Run run = group.run();
+        return notFinal.of(List.of(new BatchItems(group.ref(), Ranges.of(run.first(), run.last())))).stream()
+                .map(part -> new ItemGroup(
+                        group.ref(),
+                        new Run(part.first(), part.last(), run.state()),
+                        group.packs().stream()
+                                .map(item -> item.askedAt(checkpoint, markets))
+                                .map(item -> item.pack().isOwn()
+                                        ? item.withContext(ItemSteps.followedBy(item.context(), part.value()))
+                                        : item)
+                                .toList()));
+    }
+}

@@ -1,0 +1,70 @@
+package com.jitrace.app.goods.nfc;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.CodeRevealService;
+import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.QueryCache;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Knows which items carry a tag, and their keys. */
+@ApplicationScoped
+public class TaggedItemLookup {
+    private static final QueryCache.Query<List<TagRangeRepository.FileRange>> RANGES =
+            new QueryCache.Query<>("tag_range");
+
+    private final Databases databases;
+    private final CodeLookup codeLookup;
+    private final QueryCache cache;
+    private final CodeRevealService codeRevealService;
+    private final TagRangeRepository tagRangeRepository;
+
+    @Inject
+    TaggedItemLookup(
+            Databases databases,
+            CodeLookup codeLookup,
+            QueryCache cache,
+            CodeRevealService codeRevealService,
+            TagRangeRepository tagRangeRepository) {
+        this.codeRevealService = codeRevealService;
+        this.databases = databases;
+        this.codeLookup = codeLookup;
+        this.cache = cache;
+        this.tagRangeRepository = tagRangeRepository;
+    }
+
+    /** All files have the same keys for an item, so the last change to any of them decides. */
+    public boolean contains(IssuedItem item) {
+
+        return databases
+                .readOnly(
+                        item.brand(),
+                        () -> cache.get(RANGES, List.of(item.ref()), () -> tagRangeRepository.rangesOf(item)))
+                .stream()
+                .filter(range -> range.firstIndex() <= item.index() && item.index() <= range.lastIndex())
+                .max(Comparator.comparingLong(TagRangeRepository.FileRange::changedAt)
+                        .thenComparing(TagRangeRepository.FileRange::withdrawn))
+                .filter(last -> !last.withdrawn())
+                .isPresent();
+    }
+
+    /** The item of a code, if it has a tag. */
+    public Optional<IssuedItem> locate(Code code) {
+        return codeLookup.locate(code).filter(this::contains);
+    }
+
+    public TagKeys keys(IssuedItem item) {
+        return new TagKeys(
+                codeRevealService
+                        .open(item.brand(), CodePurpose.TAP_CHECK, item.ref(), 1)
+                        .orElseThrow()
+                        .tagSecret(),
+                item.code());
+    }
+}

@@ -1,0 +1,146 @@
+package com.jitrace.app.goods.printing;
+
+import com.jitrace.app.goods.label.LabelArchive;
+import com.jitrace.app.goods.label.LabelDesign;
+import com.jitrace.app.goods.label.LabelDesignService;
+import com.jitrace.app.goods.label.LabelFormat;
+import com.jitrace.app.goods.label.LabelProof;
+import com.jitrace.app.goods.label.LabelProofService;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.approval.ApprovalQuestion;
+import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.text.Sentence;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Orders labels. They show codes, so another person must approve the order ({@link PrintApprovalHandler}). */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
+public class PrintOrderService {
+    public record Ordered(String id, String approval, List<Sentence> warnings) {}
+
+    private final UnitOfWork unitOfWork;
+    private final LabelDesignService labelDesignService;
+    private final LabelProofService labelProofService;
+    private final CodeStateSorter codeStateSorter;
+    private final ApprovalService approvalService;
+    private final BatchQueries batchQueries;
+    private final PrintOrderRepository printOrderRepository;
+    private final PrintOrderQueries printOrderQueries;
+
+    @Inject
+    PrintOrderService(
+            UnitOfWork unitOfWork,
+            LabelDesignService labelDesignService,
+            LabelProofService labelProofService,
+            CodeStateSorter codeStateSorter,
+            ApprovalService approvalService,
+            BatchQueries batchQueries,
+            PrintOrderRepository printOrderRepository,
+            PrintOrderQueries printOrderQueries) {
+        this.unitOfWork = unitOfWork;
+        this.labelDesignService = labelDesignService;
+        this.labelProofService = labelProofService;
+        this.codeStateSorter = codeStateSorter;
+        this.approvalService = approvalService;
+        this.batchQueries = batchQueries;
+        this.printOrderRepository = printOrderRepository;
+        this.printOrderQueries = printOrderQueries;
+    }
+
+    /** The partners to which an order can go. */
+    public List<PartnerLookup.Addressee> printers() {
+        return unitOfWork.inTransaction(printOrderQueries::printers);
+    }
+
+    /** @param party "" for the brand itself */
+    Optional<String> printerName(String party) {
+        return party.isEmpty()
+                ? Optional.of(unitOfWork.user().organisationName())
+                : printers().stream()
+                        .filter(one -> one.party().equals(party))
+                        .map(PartnerLookup.Addressee::name)
+                        .findFirst();
+    }
+
+    /** Cancelled codes in the range are left out. */
+    public PrintResult<Ordered> order(PrintRequest request) {
+        Optional<LabelDesign> design = labelDesignService.find(request.design());
+        Optional<String> printer = printerName(request.printer());
+        if (design.isEmpty()) {
+            return PrintResult.refused("design", "labels.design-unknown");
+        }
+        if (printer.isEmpty()) {
+            return PrintResult.refused("printer", "print.printer-unknown");
+        }
+        if (request.note().length() > PrintRequest.NOTE_CHARACTERS_MAX) {
+            return PrintResult.refused("note", "print.note-long", PrintRequest.NOTE_CHARACTERS_MAX);
+        }
+        return switch (labelProofService.ofBatch(design.get(), request.ref(), request.lot())) {
+            case LabelProof.Unprintable not -> new PrintResult.Refused<>(not.faults());
+            case LabelProof.Printable proof ->
+                unitOfWork.inTransaction(() -> store(request, design.get(), proof, printer.get()));
+        };
+    }
+
+    private PrintResult<Ordered> store(
+            PrintRequest request, LabelDesign design, LabelProof.Printable proof, String printer) {
+        Optional<CertifiedBatch> found = batchQueries.findBatch(request.ref());
+        if (found.isEmpty()) {
+            return PrintResult.refused("batch", "capture.unknown-batch");
+        }
+        CertifiedBatch batch = found.get();
+        int last = request.last().orElse(batch.count() - 1);
+        if (request.first() < 0 || last < request.first() || last >= batch.count()) {
+            return PrintResult.refused("first", "capture.range");
+        }
+        Pieces items = Pieces.of(batch.ref(), request.first(), last)
+                .without(codeStateSorter.having(batch.ref(), new Run.Span(request.first(), last), ItemState.CANCELLED));
+        LabelFormat format = request.format();
+        if (items.isEmpty() || items.count() > format.labelsMax) {
+            return PrintResult.refused("last", "print.count-bad", format.labelsMax);
+        }
+        if (request.labelsPerFile() < 1
+                || request.labelsPerFile() > format.labelsPerFileMax
+                || Math.ceilDiv(items.count(), new LabelArchive(proof, format, request.labelsPerFile()).labelsPerFile())
+                        > LabelArchive.FILES_MAX) {
+            return PrintResult.refused(
+                    "perFile", "print.per-file-bad", format.labelsPerFileMax, LabelArchive.FILES_MAX);
+        }
+
+        String id = unitOfWork.newId();
+        CanonicalJson question = CanonicalJson.EMPTY
+                .with("count", items.count())
+                .with("format", format.name())
+                .with("order", id)
+                .with("printer", printer)
+                .with("repeated", orderedBefore(batch.ref()).and(items).count())
+                .with("secret", design.has(LabelDesign.LabelPart.HIDDEN_CODE) ? 1 : 0);
+        String approval = approvalService
+                .ask(new ApprovalQuestion(PrintOrder.KIND, batch.ref(), question))
+                .id();
+        printOrderRepository.add(new PrintOrderEntity(
+                id, request, design, items, proof.svg(), approval, Instant.ofEpochMilli(unitOfWork.now())));
+        return PrintResult.done(new Ordered(id, approval, proof.warnings()));
+    }
+
+    /** The approver is told of them: a card may repeat a label's code, but two labels with one code look like a copy. */
+    private Pieces orderedBefore(String ref) {
+        return printOrderQueries.notWithdrawn(unitOfWork.user().organisation(), ref).stream()
+                .filter(order -> order.state() != PrintOrder.PrintState.DECLINED)
+                .map(PrintOrder::items)
+                .reduce(Pieces.NONE, Pieces::or);
+    }
+}

@@ -1,0 +1,202 @@
+package com.jitrace.app.goods.recording;
+
+import com.jitrace.app.goods.custody.WholeUnitFinder;
+import com.jitrace.app.goods.expected.ExpectedGoods;
+import com.jitrace.app.goods.expected.ExpectedGoodsReader;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.sync.document.CommitmentOpeningRepository;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Packing;
+import com.jitrace.chain.entry.Statement;
+import com.jitrace.chain.entry.Unpack;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes events into the outbox, under the authorisation that fits best. The rules for movements have checked them before; the validators decide. */
+@ApplicationScoped
+public class EventRecorder {
+
+    /** Builds the statements for one brand's share. */
+    @FunctionalInterface
+    public interface StatementFactory {
+        List<Statement> statements(BrandShare share, Details details);
+    }
+
+    /**
+     * The event to record.
+     *
+     * @param at when it happened, milliseconds since 1970, UTC
+     * @param document what its entries commit to: the values of packs, or the label of a new unit
+     * @param earlierDay of a sale that is older than an entry's time may be; its place commits to that day
+     */
+    public record Event(
+            Act act,
+            Optional<PlaceInput> where,
+            long at,
+            Optional<CanonicalJson> document,
+            Optional<LocalDate> earlierDay) {
+        public Event(Act act, Optional<PlaceInput> where, long at, Optional<CanonicalJson> document) {
+            this(act, where, at, document, Optional.empty());
+        }
+    }
+
+    private final Outbox outbox;
+    private final ExpectedGoodsReader reader;
+    private final GatedParts gated;
+    private final Clock clock;
+    private final DetailsFactory detailsFactory;
+    private final CommitmentOpeningRepository commitmentOpeningRepository;
+
+    @Inject
+    EventRecorder(
+            Outbox outbox,
+            ExpectedGoodsReader reader,
+            GatedParts gated,
+            Clock clock,
+            DetailsFactory detailsFactory,
+            CommitmentOpeningRepository commitmentOpeningRepository) {
+        this.outbox = outbox;
+        this.reader = reader;
+        this.gated = gated;
+        this.clock = clock;
+        this.detailsFactory = detailsFactory;
+        this.commitmentOpeningRepository = commitmentOpeningRepository;
+    }
+
+    public Event now(Act act, Optional<PlaceInput> where) {
+        return new Event(act, where, clock.millis(), Optional.empty());
+    }
+
+    /**
+     * Writes at least one outbox row for each brand; more when one would be too long. Writes nothing when a brand never authorised this
+     * organisation, or when the goods may come in only at a receiving gate. When all items of a case or pallet are named, it is shipped and received
+     * as a whole.
+     */
+    public RecordingResult write(SignedIn who, Event event, List<BrandShare> shares, StatementFactory factory) {
+        if (isForGate(event.act(), shares)) {
+            return new RecordingResult.NotRecorded(List.of(new Refusal("", GatedParts.ONLY_AT_GATE)));
+        }
+        Entries entries = begin(event.act().written());
+        if (event.act() == Act.SHIP || event.act() == Act.RECEIVE) {
+            ExpectedGoods goods = reader.read(
+                    new ExpectedGoodsReader.Wanted(BrandShare.itemsOf(shares), BrandShare.unitsOf(shares), true));
+            new WholeUnitFinder(goods, event.act(), shares)
+                    .divide(shares)
+                    .forEach(part -> entries.add(event, part, palletLeft(goods, event.act(), part), factory));
+        } else {
+            shares.forEach(share -> entries.add(event, share, Optional.empty(), factory));
+        }
+        return entries.send(who);
+    }
+
+    /** The pallet off which a case is taken before it is shipped alone. */
+    public static Optional<String> palletLeft(ExpectedGoods goods, Act act, BrandShare share) {
+        return share.unit().map(goods::around).filter(pallet -> act == Act.SHIP && !pallet.isEmpty());
+    }
+
+    /** @param subject the kind of decision, as users see it in the outbox */
+    public Entries begin(String subject) {
+        return new Entries(subject);
+    }
+
+    /** Sends the few entries of each of these users as a decision of its own, with two statements for all. The results have the same order. */
+    public List<RecordingResult.Waiting> sendAll(List<Map.Entry<SignedIn, Entries>> all) {
+        List<List<Outbox.Decision>> decisions =
+                all.stream().map(one -> one.getValue().decisions(one.getKey())).toList();
+        commitmentOpeningRepository.insertMissing(all.stream()
+                .flatMap(one -> one.getValue().details.openings().stream())
+                .toList());
+        Iterator<Long> ids =
+                outbox.addAll(decisions.stream().flatMap(List::stream).toList()).iterator();
+        List<RecordingResult.Waiting> results = new ArrayList<>();
+        for (List<Outbox.Decision> ofOne : decisions) {
+            List<Long> rows = Stream.generate(ids::next).limit(ofOne.size()).toList();
+            results.add(
+                    new RecordingResult.Waiting(rows, all.get(results.size()).getValue().items));
+        }
+        return results;
+    }
+
+    /** Collects statements that are written to the outbox together. */
+    public final class Entries {
+
+        private final String subject;
+        private final DetailsFactory.Series details;
+        private final Map<String, StatementPortions> byParty = new LinkedHashMap<>();
+        private boolean neverAuthorised;
+        private int items;
+
+        private Entries(String subject) {
+
+            this.subject = subject;
+            this.details = detailsFactory.series();
+        }
+
+        /** @param pallet see {@link #palletLeft} */
+        public void add(Event event, BrandShare share, Optional<String> pallet, StatementFactory factory) {
+            Optional<Details> found = details.of(event, share);
+            if (found.isEmpty()) {
+                neverAuthorised = true;
+                return;
+            }
+            List<Statement> statements = new ArrayList<>();
+            pallet.ifPresent(around -> statements.add(new Unpack(
+                    around,
+                    Packing.Contents.of(share.unit().orElseThrow()),
+                    details.of(new Event(Act.UNPACK, event.where(), event.at(), Optional.empty()), share)
+                            .orElseThrow())));
+            statements.addAll(factory.statements(share, found.get()));
+            byParty.computeIfAbsent(share.party().id(), party -> new StatementPortions())
+                    .add(statements);
+            items += share.count();
+        }
+
+        /** Writes nothing when a brand never authorised this organisation. */
+        public RecordingResult send(SignedIn who) {
+            if (neverAuthorised) {
+                return new RecordingResult.NotRecorded(List.of(new Refusal("", AuthorisationChoice.NEVER_AUTHORISED)));
+            }
+            commitmentOpeningRepository.insertMissing(details.openings());
+            List<Long> rows = new ArrayList<>();
+            for (Outbox.Decision one : decisions(who)) {
+                rows.add(outbox.add(who.organisation(), one.partyId(), subject, who, one.statements()));
+            }
+            return new RecordingResult.Waiting(rows, items);
+        }
+
+        private List<Outbox.Decision> decisions(SignedIn who) {
+            if (neverAuthorised) {
+                throw new IllegalStateException(
+                        "the read model has lost an authorisation since the steps were checked");
+            }
+            List<Outbox.Decision> all = new ArrayList<>();
+            byParty.forEach((party, portions) -> portions.all()
+                    .forEach(statements -> all.add(new Outbox.Decision(party, subject, who, statements))));
+            return all;
+        }
+    }
+
+    /** Products with a receiving gate may be received only there. */
+    public boolean isForGate(Act act, List<BrandShare> shares) {
+        return act == Act.RECEIVE
+                && gated.any(shares.stream()
+                        .flatMap(share -> share.products().stream())
+                        .collect(Collectors.toSet()));
+    }
+}

@@ -1,0 +1,132 @@
+package com.jitrace.app.goods.recording;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.UncoveredRegion;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.VisibleCodeReader;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Commission;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Commissions parts of one product, each with the commitment of its record; the calling use case decides about the records. */
+@ApplicationScoped
+public class PartCommissioner {
+    /** Most entries that are signed as one batch. */
+    public static final int ENTRIES_MAX = 500;
+
+    /**
+     * Items with one common record.
+     *
+     * @param doc commitment of the record, 64 hex digits
+     * @param isDelivery whether a supplier made them, so that they are not in the signer's stock until it has received them
+     */
+    public record Piece(String ref, int first, int last, String doc, boolean isDelivery) {
+        int count() {
+            return last - first + 1;
+        }
+    }
+
+    /** The party that signs, and the product. */
+    public record Role(Party party, boolean own, String product) {}
+
+    private final VisibleCodeReader visibleCodeReader;
+    private final EventRecorder eventRecorder;
+    private final AuthorisationChoice authorisations;
+    private final Outbox outbox;
+    private final DetailsFactory detailsFactory;
+
+    @Inject
+    PartCommissioner(
+            VisibleCodeReader visibleCodeReader,
+            EventRecorder eventRecorder,
+            AuthorisationChoice authorisations,
+            Outbox outbox,
+            DetailsFactory detailsFactory) {
+        this.visibleCodeReader = visibleCodeReader;
+        this.eventRecorder = eventRecorder;
+        this.authorisations = authorisations;
+        this.outbox = outbox;
+        this.detailsFactory = detailsFactory;
+    }
+
+    /** The codes of typed or scanned texts, which may be links or adopted serials. */
+    public Map<String, Code> read(OrganisationId self, List<String> typed) {
+        return visibleCodeReader.read(self, typed);
+    }
+
+    /** The items of these codes; codes of brands for which the organisation does not work are left out. */
+    public Map<Code, IssuedItem> locate(OrganisationId self, Collection<Code> codes) {
+        return visibleCodeReader.locate(self, codes);
+    }
+
+    /** A batch, if the organisation works for its brand. */
+    public Optional<IssuedBatch> findBatch(OrganisationId self, String ref) {
+        return visibleCodeReader.findBatch(self, ref);
+    }
+
+    /** Present if the party may commission, but not at this place: the chain would refuse each entry. */
+    public Optional<UncoveredRegion> uncovered(Role role, Optional<PlaceInput> where) {
+        return role.own()
+                ? Optional.empty()
+                : authorisations
+                        .refusal(Act.COMMISSION, where, role.party(), Set.of(role.product()))
+                        .flatMap(Refusal::region);
+    }
+
+    /** Adds one entry for each piece, at most {@link #ENTRIES_MAX}, as one row of the outbox; empty when the party never had an authorisation. */
+    public Optional<Long> commission(SignedIn who, Role role, List<Piece> pieces, Optional<PlaceInput> where) {
+        List<BatchItems> items = pieces.stream().map(PartCommissioner::items).toList();
+        BrandShare share = new BrandShare(
+                role.party(),
+                role.own(),
+                new Goods.Loose(items.subList(0, 1)),
+                Set.of(role.product()),
+                pieces.stream().mapToInt(Piece::count).sum());
+        Optional<Details> details = detailsFactory.of(eventRecorder.now(Act.COMMISSION, where), share);
+        if (details.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(outbox.add(
+                who.organisation(),
+                role.party().id(),
+                Act.COMMISSION.written(),
+                who,
+                entries(role.party().id(), pieces, details.get())));
+    }
+
+    /** The entries for one batch. Nobody may sign for a supplier, so its customer ships a delivery to itself. */
+    public static List<Statement> entries(String signer, List<Piece> pieces, Details details) {
+        List<Statement> statements = new ArrayList<>();
+        pieces.forEach(piece -> statements.add(new Commission(
+                new Goods.Loose(List.of(items(piece))), Optional.empty(), details.withDoc(piece.doc()))));
+        ItemLists.portions(ItemLists.joined(
+                        pieces.stream().filter(Piece::isDelivery).map(PartCommissioner::items)))
+                .forEach(some -> statements.add(new Ship(new Goods.Loose(some), signer, details)));
+        return statements;
+    }
+
+    private static BatchItems items(Piece piece) {
+        return new BatchItems(piece.ref(), Ranges.of(piece.first(), piece.last()));
+    }
+}

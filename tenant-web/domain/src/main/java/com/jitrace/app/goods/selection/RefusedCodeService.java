@@ -1,0 +1,56 @@
+package com.jitrace.app.goods.selection;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the caller's own texts behind a refusal. An obstacle names items by batch and number, which a shop cannot read from a code. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class RefusedCodeService {
+    private final VisibleCodeReader visibleCodeReader;
+    private final CurrentUser user;
+
+    @Inject
+    RefusedCodeService(VisibleCodeReader visibleCodeReader, CurrentUser user) {
+        this.visibleCodeReader = visibleCodeReader;
+        this.user = user;
+    }
+
+    /** For each refusal with an obstacle, the texts of {@code sent} that name its items, in their order. */
+    public Map<Refusal, List<String>> among(Selection.Codes sent, List<Refusal> refusals) {
+        if (refusals.stream().allMatch(refusal -> refusal.blocked().isEmpty())) {
+            return Map.of();
+        }
+        Map<String, Code> read = new LinkedHashMap<>();
+        Map<String, Code> codes = visibleCodeReader.read(user.required().organisation(), sent.typed());
+        sent.typed().forEach(text -> Optional.ofNullable(codes.get(text)).ifPresent(code -> read.put(text, code)));
+        Map<Code, IssuedItem> items = visibleCodeReader.locate(user.required().organisation(), read.values());
+        Map<Refusal, List<String>> named = new HashMap<>();
+        for (Refusal refusal : refusals) {
+            refusal.blocked().ifPresent(obstacle -> named.put(refusal, texts(read, items, obstacle.goods())));
+        }
+        return named;
+    }
+
+    private static List<String> texts(Map<String, Code> read, Map<Code, IssuedItem> items, NamedGoods goods) {
+        return read.entrySet().stream()
+                .filter(one -> {
+                    IssuedItem item = items.get(one.getValue());
+                    return item != null && goods.has(item.ref(), item.index());
+                })
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}

@@ -1,0 +1,146 @@
+package com.jitrace.app.goods.transport;
+
+import com.jitrace.app.goods.despatch.DespatchRepository;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.projection.Projector;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Finds the shipments that a party can put into a transport: those from it and to it, and for a brand all of its goods. */
+@ApplicationScoped
+class OpenShipmentFinder {
+    private static final int RANGES_MAX = 20_000;
+
+    /** @param lastLeaf no step up to this one has ended any of them */
+    record Found(List<OpenShipment> shipments, long lastLeaf) {}
+
+    private record Left(TransportRepository.Shipped shipped, int first, int last) {}
+
+    private final UnitOfWork unitOfWork;
+    private final OrganisationDirectory organisationDirectory;
+    private final Projector projector;
+    private final UnitLabelRepository unitLabelRepository;
+    private final DespatchRepository despatchRepository;
+    private final TransportRepository transportRepository;
+    private final PartnershipRepository partnershipRepository;
+    private final ItemEventRepository itemEventRepository;
+
+    @Inject
+    OpenShipmentFinder(
+            UnitOfWork unitOfWork,
+            OrganisationDirectory organisationDirectory,
+            Projector projector,
+            UnitLabelRepository unitLabelRepository,
+            DespatchRepository despatchRepository,
+            TransportRepository transportRepository,
+            PartnershipRepository partnershipRepository,
+            ItemEventRepository itemEventRepository) {
+        this.unitOfWork = unitOfWork;
+        this.organisationDirectory = organisationDirectory;
+        this.projector = projector;
+        this.unitLabelRepository = unitLabelRepository;
+        this.despatchRepository = despatchRepository;
+        this.transportRepository = transportRepository;
+        this.partnershipRepository = partnershipRepository;
+        this.itemEventRepository = itemEventRepository;
+    }
+
+    Found of(Party party) {
+        OrganisationId brand = party.tenant();
+        // the shipment can be final for its sender before the brand's read model has it
+        projector.follow(brand);
+        long lastLeaf = unitOfWork.readDatabaseOf(brand, () -> itemEventRepository.lastLeaf());
+        Map<List<String>, List<Left>> byRoute =
+                unitOfWork.readDatabaseOf(brand, () -> onTheWay(party, lastLeaf)).stream()
+                        .collect(Collectors.groupingBy(left ->
+                                List.of(left.shipped().author(), left.shipped().toParty())));
+        return new Found(
+                byRoute.values().stream()
+                        .flatMap(route -> grouped(party, route).stream())
+                        .toList(),
+                lastLeaf);
+    }
+
+    /** An item belongs to the newest of its shipments. */
+    private List<Left> onTheWay(Party party, long lastLeaf) {
+        List<TransportRepository.Shipped> rows = transportRepository.shippedSince(
+                unitOfWork.now() - Transport.OPEN_MAX.toMillis(), lastLeaf, RANGES_MAX);
+        Map<String, BitSet> moving = new HashMap<>();
+        transportRepository
+                .runsOnTheWay(rows)
+                .forEach(run -> moving.computeIfAbsent(run.ref() + run.addressee(), key -> new BitSet())
+                        .set(run.firstIndex(), run.lastIndex() + 1));
+        List<Left> all = new ArrayList<>();
+        for (TransportRepository.Shipped row : rows) {
+            BitSet items = moving.getOrDefault(row.ref() + row.toParty(), new BitSet());
+            boolean own = party.tenant().equals(party.organisation())
+                    || List.of(row.author(), row.toParty()).contains(party.id());
+            if (own && !row.taken()) {
+                BitSet left = items.get(row.firstIndex(), row.lastIndex() + 1);
+                for (int from = left.nextSetBit(0); from >= 0; from = left.nextSetBit(left.nextClearBit(from))) {
+                    all.add(new Left(row, row.firstIndex() + from, row.firstIndex() + left.nextClearBit(from) - 1));
+                }
+            }
+            items.clear(row.firstIndex(), row.lastIndex() + 1);
+        }
+        return all;
+    }
+
+    /** Despatch numbers and labels are those that the party itself knows. */
+    private List<OpenShipment> grouped(Party party, List<Left> route) {
+        TransportRepository.Shipped any = route.getFirst().shipped();
+        String sender = name(party.tenant(), any.author());
+        String receiver = name(party.tenant(), any.toParty());
+        return unitOfWork.readDatabaseOf(party.organisation(), () -> {
+            Map<String, String> numbers = despatchRepository.numbersOf(route.stream()
+                    .map(left -> left.shipped().entry())
+                    .distinct()
+                    .toList());
+            Map<String, String> units = new HashMap<>(Map.of("", ""));
+            Function<Left, TransportItems> items = left -> new TransportItems(
+                    left.shipped().leafIndex(),
+                    left.shipped().ref(),
+                    left.first(),
+                    left.last(),
+                    units.computeIfAbsent(
+                            left.shipped().viaUnit(),
+                            unit -> unitLabelRepository.sscc(unit).orElse("")));
+            return route.stream()
+                    .collect(Collectors.groupingBy(left -> numbers.getOrDefault(
+                            left.shipped().entry(),
+                            " " + Duration.ofMillis(left.shipped().shippedAt()).toMinutes())))
+                    .values()
+                    .stream()
+                    .map(group -> new OpenShipment(
+                            party.tenant(),
+                            any.author(),
+                            sender,
+                            any.toParty(),
+                            receiver,
+                            numbers.getOrDefault(group.getLast().shipped().entry(), ""),
+                            group.getLast().shipped().shippedAt(),
+                            group.stream().map(items).toList()))
+                    .toList();
+        });
+    }
+
+    private String name(OrganisationId brand, String party) {
+        return unitOfWork
+                .readDatabaseOf(brand, () -> partnershipRepository.name(party))
+                .orElseGet(() -> organisationDirectory.find(brand).orElseThrow().name());
+    }
+}

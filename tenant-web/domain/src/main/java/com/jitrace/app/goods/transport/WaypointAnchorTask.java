@@ -1,0 +1,102 @@
+package com.jitrace.app.goods.transport;
+
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.organisation.upkeep.ScheduledTask;
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.outbox.OutboxRepository;
+import com.jitrace.chain.entry.Note;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.Outcome;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+
+/** Commits a brand's new waypoints to the chain. Many transports share one note at fixed times, so the chain does not show when a lorry moves. */
+@ApplicationScoped
+class WaypointAnchorTask implements ScheduledTask {
+    private static final Duration EACH = Duration.ofMinutes(15);
+    private static final Duration AFTER_REFUSAL = Duration.ofHours(1);
+    private static final int LEGS_PER_NOTE_MAX = 256;
+    private static final int LEGS_PER_RUN_MAX = 8 * LEGS_PER_NOTE_MAX;
+    private static final int NOTES_PER_RUN_MAX = 100;
+
+    private final UnitOfWork unitOfWork;
+    private final OrganisationDirectory organisationDirectory;
+    private final ChainRules rules;
+    private final Outbox outbox;
+    private final ChainGateway chain;
+    private final TransportLegRepository transportLegRepository;
+    private final TransportRepository transportRepository;
+    private final OutboxRepository outboxRepository;
+
+    @Inject
+    WaypointAnchorTask(
+            UnitOfWork unitOfWork,
+            OrganisationDirectory organisationDirectory,
+            ChainRules rules,
+            Outbox outbox,
+            ChainGateway chain,
+            TransportLegRepository transportLegRepository,
+            TransportRepository transportRepository,
+            OutboxRepository outboxRepository) {
+        this.unitOfWork = unitOfWork;
+        this.organisationDirectory = organisationDirectory;
+        this.rules = rules;
+        this.outbox = outbox;
+        this.chain = chain;
+        this.transportLegRepository = transportLegRepository;
+        this.transportRepository = transportRepository;
+        this.outboxRepository = outboxRepository;
+    }
+
+    static long nextTime(long now) {
+        return (now / EACH.toMillis() + 1) * EACH.toMillis();
+    }
+
+    @Override
+    public Schedule schedule(OrganisationId organisation) {
+
+        return look -> rules.haveNotes() ? transportRepository.nextDueAt() : NEVER;
+    }
+
+    @Override
+    public void run(OrganisationId brand) {
+        long now = unitOfWork.now();
+        List<String> due =
+                unitOfWork.readDatabaseOf(brand, () -> transportRepository.dueForSealing(now, LEGS_PER_RUN_MAX));
+        for (int from = 0; from < due.size(); from += LEGS_PER_NOTE_MAX) {
+            List<String> some = due.subList(from, Math.min(due.size(), from + LEGS_PER_NOTE_MAX));
+            unitOfWork.inDatabaseOf(brand, () -> {
+                transportLegRepository.seal(some, unitOfWork::newId, now);
+                return true;
+            });
+        }
+        String party = organisationDirectory.brandParty(brand);
+        unitOfWork.inDatabaseOf(brand, () -> {
+            for (TransportLegRepository.OpenNote note : transportLegRepository.lockDueNotes(now, NOTES_PER_RUN_MAX)) {
+                advance(brand, party, note);
+            }
+            return true;
+        });
+    }
+
+    /** Changes nothing while the chain has not decided. */
+    private void advance(OrganisationId brand, String party, TransportLegRepository.OpenNote note) {
+        if (note.outboxId() == 0) {
+            transportLegRepository.markSent(note, outbox.addAgain(brand, party, new Note(note.hash())));
+        } else if (outboxRepository.refused(note.outboxId()).isPresent()) {
+            transportLegRepository.sendAgainAt(note, unitOfWork.now() + AFTER_REFUSAL.toMillis());
+        } else {
+            outbox.certified(note.outboxId()).ifPresent(sent -> {
+                if (chain.outcome(sent.batchId()) instanceof Outcome.Final batch) {
+                    // entries follow their batch's own leaf
+                    transportLegRepository.markCertified(note, batch.firstIndex() + 1 + sent.firstEntry());
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package com.jitrace.app.governance;
+
+import com.jitrace.app.organisation.domainvalidation.DomainTokens;
+import com.jitrace.app.organisation.tenancy.Databases;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.Optional;
+
+/** Validates the domains of applications and stores the result; the calling use case has checked the permission. */
+@ApplicationScoped
+class ApplicationDomainValidator {
+    private final Databases databases;
+    private final DomainTokens proofs;
+    private final Clock clock;
+    private final ApplicationRepository applicationRepository;
+
+    @Inject
+    ApplicationDomainValidator(
+            Databases databases, DomainTokens proofs, Clock clock, ApplicationRepository applicationRepository) {
+        this.databases = databases;
+        this.proofs = proofs;
+        this.clock = clock;
+        this.applicationRepository = applicationRepository;
+    }
+
+    /** The application afterwards, or empty when there is none. A validated domain stays validated. */
+    Optional<BrandApplication> prove(String id) {
+        Optional<BrandApplication> known = databases.inControlTransaction(() -> applicationRepository.find(id));
+        if (known.isEmpty()) {
+            return known;
+        }
+        Optional<DomainTokens.Found> found =
+                proofs.look(known.get().domain(), known.get().token());
+        return databases.inControlTransaction(() -> {
+            Optional<BrandApplication> application = applicationRepository.lock(id);
+            application.ifPresent(one -> one.checked(found.map(Enum::name).orElse(""), clock.millis()));
+            return application;
+        });
+    }
+}

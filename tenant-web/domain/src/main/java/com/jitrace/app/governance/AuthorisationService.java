@@ -1,0 +1,124 @@
+package com.jitrace.app.governance;
+
+import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.governance.territory.TypedTerritory;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.partner.PartnershipService;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.Authorise;
+import com.jitrace.chain.entry.Revoke;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lets a brand authorise partners within a scope, and revoke authorisations. */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class AuthorisationService {
+    /**
+     * What a partner may do.
+     *
+     * @param acts ship, receive, sell, …
+     * @param products product ids, or only "*"
+     * @param regions countries, regions and divisions, or only "*"
+     * @param from first moment, milliseconds since 1970, UTC
+     * @param until last moment, milliseconds since 1970, UTC
+     */
+    public record Scope(Set<Act> acts, Set<String> products, Set<String> regions, long from, long until) {}
+
+    private final UnitOfWork unitOfWork;
+    private final OrganisationDirectory organisationDirectory;
+    private final AuthorisationRepository authorisations;
+    private final PartnershipService partnershipService;
+    private final ChainRules rules;
+    private final TerritoryService territories;
+
+    @Inject
+    AuthorisationService(
+            UnitOfWork unitOfWork,
+            OrganisationDirectory organisationDirectory,
+            AuthorisationRepository authorisations,
+            PartnershipService partnershipService,
+            ChainRules rules,
+            TerritoryService territories) {
+        this.territories = territories;
+        this.rules = rules;
+        this.partnershipService = partnershipService;
+        this.unitOfWork = unitOfWork;
+        this.organisationDirectory = organisationDirectory;
+        this.authorisations = authorisations;
+    }
+
+    /** Authorises a partner, which is a new offer after an end; returns the id of the row in the brand's outbox. */
+    public long authorise(String partnerParty, Scope scope) {
+        SignedIn admin = unitOfWork.user();
+        OrganisationId brand = admin.organisation();
+        List<String> regions = TypedTerritory.regionsOf(scope.regions());
+        Authorise statement = new Authorise(
+                unitOfWork.newId(),
+                partnerParty,
+                scope.products().stream().sorted().toList(),
+                scope.acts().contains(Act.AUTHORISE) ? AreaHierarchy.withParts(regions) : regions,
+                scope.acts().stream().sorted(Comparator.comparing(Act::written)).toList(),
+                scope.from(),
+                scope.until(),
+                Optional.empty());
+        territories.narrow(brand, statement, scope.regions());
+        partnershipService.offerAgain(brand, partnerParty);
+        String party = organisationDirectory.brandParty(brand);
+        return unitOfWork.inTransaction(() -> authorisations.add(admin, party, statement));
+    }
+
+    /** Revokes an authorisation; returns the id of the row in the brand's outbox. */
+    public long revoke(String authorisation) {
+        SignedIn admin = unitOfWork.user();
+        OrganisationId brand = admin.organisation();
+        String party = organisationDirectory.brandParty(brand);
+        boolean powers = rules.haveBrandPowers();
+        return unitOfWork.inTransaction(
+                () -> revocations(powers ? authorisations.all() : List.of(), authorisation).stream()
+                        .map(revocation -> authorisations.add(admin, party, revocation))
+                        .toList()
+                        .getLast());
+    }
+
+    /** Ends with that of this authorisation. A revocation reaches only one tier further down, so those between it and a third tier go first. */
+    public static List<Revoke> revocations(List<CertifiedAuthorisation> all, String id) {
+        Set<String> passedOn = all.stream()
+                .filter(auth -> !auth.revoked())
+                .map(CertifiedAuthorisation::parent)
+                .collect(Collectors.toSet());
+        return Stream.concat(
+                        all.stream()
+                                .filter(auth -> auth.parent().equals(id))
+                                .map(CertifiedAuthorisation::id)
+                                .filter(passedOn::contains),
+                        Stream.of(id))
+                .map(Revoke::new)
+                .toList();
+    }
+
+    /** Those of one partner. */
+    public List<CertifiedAuthorisation> of(String party) {
+        return unitOfWork.readOnly(() -> authorisations.ofPartner(party));
+    }
+
+    /** The authorisations of this brand on the chain. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
+    public List<CertifiedAuthorisation> all() {
+        return unitOfWork.readOnly(authorisations::forOwnGoods);
+    }
+}

@@ -1,0 +1,62 @@
+package com.jitrace.app.governance;
+
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Ends proposals that are declined or too old, and undoes what was prepared for them. */
+@ApplicationScoped
+class ProposalCloser {
+    /** Longer than a signature in the last moment can be on its way. */
+    private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
+
+    private final UnitOfWork unitOfWork;
+    private final ProposalExecution execution;
+    private final ProposalRepository proposalRepository;
+
+    @Inject
+    ProposalCloser(UnitOfWork unitOfWork, ProposalExecution execution, ProposalRepository proposalRepository) {
+        this.unitOfWork = unitOfWork;
+        this.execution = execution;
+        this.proposalRepository = proposalRepository;
+    }
+
+    /** False when the proposal is not open. */
+    boolean decline(String id) {
+        SignedIn who = unitOfWork.user();
+        Optional<Proposal> declined = unitOfWork.inControlDatabase(() -> {
+            Proposal proposal = proposalRepository.lock(id).orElse(null);
+            if (proposal == null || proposal.state() != Proposal.State.OPEN) {
+                return Optional.empty();
+            }
+            proposal.decline(who.accountId(), unitOfWork.now());
+            return Optional.of(proposal);
+        });
+        declined.ifPresent(execution::undone);
+        return declined.isPresent();
+    }
+
+    /** Marks the old ones among the newest proposals as expired, and returns all that it has read, newest first. */
+    List<Proposal> expireAmongNewest(int rowsMax) {
+        List<Proposal> found = unitOfWork.inControlDatabase(() -> {
+            List<Proposal> rows = proposalRepository.newest(rowsMax);
+            rows.forEach(row -> row.expireAt(unitOfWork.now()));
+            return rows;
+        });
+        found.stream().filter(row -> row.state() == Proposal.State.EXPIRED).forEach(execution::undone);
+        return found;
+    }
+
+    /** The organisations that were prepared for proposals which nobody can sign any more. */
+    List<OrganisationId> abandonedBrands() {
+        return unitOfWork.inControlDatabase(
+                () -> proposalRepository.abandonedBrands(unitOfWork.now() - ABANDONED_AFTER.toMillis()).stream()
+                        .map(proposal -> new OrganisationId(proposal.content().text("organisation")))
+                        .toList());
+    }
+}

@@ -1,0 +1,120 @@
+package com.jitrace.app.governance;
+
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.key.KeyRepository;
+import com.jitrace.app.organisation.key.Keyring;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.Outbox;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Locale;
+import java.util.Optional;
+import org.hibernate.exception.ConstraintViolationException;
+
+/** Sends a proposal with enough signatures to the chain, once. */
+@ApplicationScoped
+class ProposalSender {
+    /** Each step of an admission can collide once with another node. */
+    private static final int COLLISIONS_MAX = 5;
+
+    private final UnitOfWork unitOfWork;
+    private final Outbox outbox;
+    private final Keyring keyring;
+    private final ProposalExecution execution;
+    private final ProposalReader reader;
+    private final ProposalRepository proposalRepository;
+    private final KeyRepository keyRepository;
+
+    @Inject
+    ProposalSender(
+            UnitOfWork unitOfWork,
+            Outbox outbox,
+            Keyring keyring,
+            ProposalExecution execution,
+            ProposalReader reader,
+            ProposalRepository proposalRepository,
+            KeyRepository keyRepository) {
+        this.unitOfWork = unitOfWork;
+        this.outbox = outbox;
+        this.keyring = keyring;
+        this.execution = execution;
+        this.reader = reader;
+        this.proposalRepository = proposalRepository;
+        this.keyRepository = keyRepository;
+    }
+
+    /**
+     * Adds a proposal with enough signatures to the outbox. It can be repeated, and has no effect on other proposals. The list of proposals calls it
+     * too, and must not overtake the last signer's request.
+     */
+    synchronized Optional<String> send(String id) {
+        SignedIn who = unitOfWork.user();
+        Optional<ProposalSignatures> ready = unitOfWork.inControlDatabase(() -> proposalRepository
+                .find(id)
+                .filter(found -> found.state() == Proposal.State.READY)
+                .map(found -> reader.ballot(found)));
+        if (ready.isEmpty()) {
+            return Optional.empty();
+        }
+        Proposal proposal =
+                unitOfWork.inControlDatabase(() -> proposalRepository.find(id).orElse(null));
+        prepare(proposal);
+        long row = intoOutbox(proposal, ready.get(), who);
+        boolean first = unitOfWork.inControlDatabase(() -> {
+            Proposal stored = proposalRepository.lock(id).orElseThrow();
+            boolean mine = stored.state() == Proposal.State.READY;
+            if (mine) {
+                stored.sent(row, who.accountId(), unitOfWork.now());
+            }
+            return mine;
+        });
+        return first ? execution.after(proposal, who) : Optional.empty();
+    }
+
+    /** Another web node may do the same at this moment. The next try then finds its rows. */
+    private void prepare(Proposal proposal) {
+        for (int collisions = 0; ; collisions++) {
+            try {
+                execution.before(proposal);
+                return;
+            } catch (ConstraintViolationException e) {
+                if (collisions == COLLISIONS_MAX) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private long intoOutbox(Proposal proposal, ProposalSignatures ballot, SignedIn who) {
+        try {
+            return unitOfWork.inDatabaseOf(proposal.home(), () -> {
+                SentProposal known =
+                        proposalRepository.findSentProposal(proposal.id()).orElse(null);
+                if (known != null) {
+                    return known.outboxId();
+                }
+                long row = outbox.add(
+                        proposal.home(),
+                        operatorParty(),
+                        proposal.kind().name().toLowerCase(Locale.ROOT),
+                        who,
+                        ballot.signed());
+                proposalRepository.insert(new SentProposal(proposal.id(), row));
+                proposalRepository.flush();
+                return row;
+            });
+        } catch (RuntimeException raced) {
+            return unitOfWork
+                    .inDatabaseOf(proposal.home(), () -> proposalRepository.findSentProposal(proposal.id()))
+                    .map(SentProposal::outboxId)
+                    .orElseThrow(() -> raced);
+        }
+    }
+
+    private String operatorParty() {
+        return keyRepository.partyKeys().stream()
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the operator has no party yet"))
+                .partyId();
+    }
+}

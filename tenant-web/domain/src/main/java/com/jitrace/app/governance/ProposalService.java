@@ -1,0 +1,176 @@
+package com.jitrace.app.governance;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Governed;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Manages decisions for which several operators must sign: one proposes, others sign with their own keys, and with k signatures the proposal is sent
+ * to the chain once. Every signature is verified before it is stored, and again by the validators.
+ */
+@ApplicationScoped
+@Allowed(Role.OPERATOR)
+public class ProposalService {
+    /** A proposal for the operators' list. */
+    public record View(
+            String id,
+            Proposal.Kind kind,
+            String about,
+            Proposal.State state,
+            List<String> signedBy,
+            int needed,
+            long outboxId,
+            long createdAt,
+            long expiresAt) {
+        public View {
+            signedBy = List.copyOf(signedBy);
+        }
+    }
+
+    public sealed interface Outcome permits Stands, NotTaken {}
+
+    /**
+     * The present state of the proposal.
+     *
+     * @param invitation token of the link for the first administrator of an admitted brand; it cannot be shown again
+     */
+    public record Stands(View proposal, Optional<String> invitation) implements Outcome {}
+
+    /**
+     * Nothing was changed.
+     *
+     * @param code key of the text that says why
+     */
+    public record NotTaken(String code) implements Outcome {}
+
+    private static final Duration OPEN_FOR = Duration.ofDays(14);
+    private static final int ROWS_MAX = 200;
+
+    private final UnitOfWork unitOfWork;
+    private final ProposalReader reader;
+    private final ProposalSignatureCollector proposalSignatureCollector;
+    private final ProposalSender proposalSender;
+    private final ProposalCloser proposalCloser;
+    private final ApplicationRepository applicationRepository;
+    private final OperatorProposalValidator operatorProposalValidator;
+    private final ProposalRepository proposalRepository;
+
+    @Inject
+    ProposalService(
+            UnitOfWork unitOfWork,
+            ProposalReader reader,
+            ProposalSignatureCollector proposalSignatureCollector,
+            ProposalSender proposalSender,
+            ProposalCloser proposalCloser,
+            ApplicationRepository applicationRepository,
+            OperatorProposalValidator operatorProposalValidator,
+            ProposalRepository proposalRepository) {
+        this.unitOfWork = unitOfWork;
+        this.reader = reader;
+        this.proposalSignatureCollector = proposalSignatureCollector;
+        this.proposalSender = proposalSender;
+        this.proposalCloser = proposalCloser;
+        this.applicationRepository = applicationRepository;
+        this.operatorProposalValidator = operatorProposalValidator;
+        this.proposalRepository = proposalRepository;
+    }
+
+    /** Creates a proposal. It is signed at once if this server keeps the key of the signed-in operator. */
+    Stands propose(Proposal.Kind kind, String about, List<Governed> statements, CanonicalJson content) {
+        SignedIn operator = unitOfWork.user();
+        String id = unitOfWork.newId();
+        long now = unitOfWork.now();
+        unitOfWork.inControlDatabase(() -> {
+            proposalRepository.insert(
+                    new Proposal(id, kind, about, statements, content).by(operator, now, now + OPEN_FOR.toMillis()));
+            applicationRepository.ofProposal(content).ifPresent(answered -> answered.proposedAs(id));
+            return true;
+        });
+        return signer().isPresent() && approve(id) instanceof Stands stands
+                ? stands
+                : new Stands(find(id).orElseThrow(), Optional.empty());
+    }
+
+    /** Whether the operators' own party is on its way to the chain, or waits for signatures. */
+    boolean foundingStands(OrganisationId home) {
+        return unitOfWork.inControlDatabase(() -> operatorProposalValidator.stands(home));
+    }
+
+    List<OrganisationId> abandonedBrands() {
+        return proposalCloser.abandonedBrands();
+    }
+
+    public Optional<View> find(String id) {
+        return unitOfWork.inControlDatabase(() -> proposalRepository.find(id).map(found -> reader.view(found)));
+    }
+
+    /** The operator whose key this server keeps for the signed-in account. */
+    public Optional<String> signer() {
+        return proposalSignatureCollector.signer();
+    }
+
+    /** Signs with the key that this server keeps for this account. */
+    public Outcome approve(String id) {
+        return proposalSignatureCollector
+                .signWithStoredKey(id)
+                .<Outcome>map(NotTaken::new)
+                .orElseGet(() -> sendIfReady(id));
+    }
+
+    /**
+     * Adds signatures that were made offline.
+     *
+     * @param pasted one signature in each line, in the order of the statements
+     */
+    public Outcome approveOffline(String id, String operator, String pasted) {
+        return proposalSignatureCollector
+                .addOfflineSignatures(id, operator, pasted)
+                .<Outcome>map(NotTaken::new)
+                .orElseGet(() -> sendIfReady(id));
+    }
+
+    /** Signs with each key of the data folder; no account may. */
+    public Stands approveAsInstallation(String id) {
+        proposalSignatureCollector.signWithAllStoredKeys(id);
+        return sendIfReady(id);
+    }
+
+    private Stands sendIfReady(String id) {
+        Optional<String> invitation = proposalSender.send(id);
+        return new Stands(find(id).orElseThrow(), invitation);
+    }
+
+    public Outcome decline(String id) {
+        return proposalCloser.decline(id)
+                ? new Stands(find(id).orElseThrow(), Optional.empty())
+                : new NotTaken("proposals.closed");
+    }
+
+    /** Every proposal, newest first. It also sends proposals that a crashed server left ready, and marks old ones as expired. */
+    public List<View> all() {
+        List<Proposal> found = proposalCloser.expireAmongNewest(ROWS_MAX);
+        found.stream().filter(row -> row.state() == Proposal.State.READY).forEach(row -> proposalSender.send(row.id()));
+        return unitOfWork.inControlDatabase(() -> found.stream()
+                .map(row -> reader.view(proposalRepository.find(row.id()).orElse(null)))
+                .toList());
+    }
+
+    /** The file for signing offline, {@code {"chain":…,"s":[…]}}, which {@code chain.jar approve} reads. */
+    public Optional<String> toSign(String id) {
+        return unitOfWork.inControlDatabase(() -> proposalRepository.find(id).map(reader::toSign));
+    }
+
+    /** Names of the chain's operators. */
+    public List<String> operators() {
+        return reader.operators();
+    }
+}

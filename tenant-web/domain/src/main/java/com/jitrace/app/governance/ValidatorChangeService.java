@@ -1,0 +1,124 @@
+package com.jitrace.app.governance;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.chain.checkpoint.Vkey;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.ValidatorChange;
+import com.jitrace.chain.gateway.ChainGateway;
+import com.jitrace.chain.gateway.NetworkState;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Proposes to add a validator or to remove one. It refuses changes after which too few validators would be heard to certify a block: the network would
+ * stand still, and a standstill is settled by hand.
+ */
+@ApplicationScoped
+@Allowed(Role.OPERATOR)
+public class ValidatorChangeService {
+    /** How many blocks a new validator may be behind. */
+    private static final long BLOCKS_BEHIND_MAX = 2;
+
+    private static final String REMOVAL = "− ";
+
+    private final ChainGateway chain;
+    private final AdmissionService admissionService;
+    private final ProposalService proposalService;
+    private final CurrentUser user;
+
+    @Inject
+    ValidatorChangeService(
+            ChainGateway chain, AdmissionService admissionService, ProposalService proposalService, CurrentUser user) {
+        this.chain = chain;
+        this.admissionService = admissionService;
+        this.proposalService = proposalService;
+        this.user = user;
+    }
+
+    /** @param written the key that {@code chain.jar join} prints */
+    public ProposalService.Outcome add(String written) {
+        Optional<Vkey> key = Vkey.parse(written.strip());
+        if (key.isEmpty()) {
+            return new ProposalService.NotTaken("network.no-key");
+        }
+        String name = key.get().name();
+        NetworkState network = chain.network();
+        if (network.validators().stream().anyMatch(known -> known.name().equals(name))) {
+            return new ProposalService.NotTaken("network.known-name");
+        }
+        if (!follows(network, name)) {
+            return new ProposalService.NotTaken("network.not-following");
+        }
+        return propose(network, "+ " + name, Optional.of(key.get().text()), Optional.empty(), heard(network) + 1);
+    }
+
+    /** Whether the node of this name has caught up. Behind a balancer the operator may be on that node itself. */
+    static boolean follows(NetworkState network, String name) {
+        if (name.equals(network.self())) {
+            return network.validators().stream()
+                    .filter(NetworkState.Validator::heard)
+                    .flatMap(validator -> validator.height().stream())
+                    .max(Long::compare)
+                    .filter(newest -> network.height() >= newest - BLOCKS_BEHIND_MAX)
+                    .isPresent();
+        }
+        return network.followers().stream()
+                .anyMatch(node -> node.name().equals(name) && node.height() >= network.height() - BLOCKS_BEHIND_MAX);
+    }
+
+    public ProposalService.Outcome remove(String name) {
+        NetworkState network = chain.network();
+        Optional<NetworkState.Validator> leaving = network.validators().stream()
+                .filter(known -> known.name().equals(name))
+                .findFirst();
+        if (leaving.isEmpty()) {
+            return new ProposalService.NotTaken("network.unknown-name");
+        }
+        if (network.validators().size() == 1) {
+            return new ProposalService.NotTaken("network.only-one");
+        }
+        int left = heard(network) - (leaving.get().heard() ? 1 : 0);
+        return propose(network, REMOVAL + name, Optional.empty(), Optional.of(name), left);
+    }
+
+    /** Whether this proposal takes a validator out. */
+    public static boolean removes(ProposalService.View proposal) {
+        return proposal.kind() == Proposal.Kind.VALIDATOR && proposal.about().startsWith(REMOVAL);
+    }
+
+    /** @param heard the validators that will be heard after the change, as far as this node knows */
+    private ProposalService.Outcome propose(
+            NetworkState network, String about, Optional<String> add, Optional<String> remove, int heard) {
+        int size = network.validators().size() + (add.isPresent() ? 1 : -1);
+        if (heard < quorum(size)) {
+            return new ProposalService.NotTaken("network.too-few");
+        }
+        if (proposalService.all().stream().anyMatch(ValidatorChangeService::isOpenChange)) {
+            return new ProposalService.NotTaken("network.one-at-a-time");
+        }
+        admissionService.foundOperator(user.required().organisationName());
+        return proposalService.propose(
+                Proposal.Kind.VALIDATOR,
+                about,
+                List.of(new ValidatorChange(List.of(), add, remove, network.validatorChanges() + 1)),
+                CanonicalJson.EMPTY);
+    }
+
+    private static boolean isOpenChange(ProposalService.View proposal) {
+        return proposal.kind() == Proposal.Kind.VALIDATOR && proposal.state() == Proposal.State.OPEN;
+    }
+
+    private static int heard(NetworkState network) {
+        return (int) network.validators().stream()
+                .filter(NetworkState.Validator::heard)
+                .count();
+    }
+
+    private static int quorum(int size) {
+        return (size + (size - 1) / 3 + 2) / 2;
+    }
+}

@@ -1,0 +1,119 @@
+package com.jitrace.app.governance.ownkey;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.chainstatus.ChainRules;
+import com.jitrace.app.sync.outbox.HeldDecisionService;
+import com.jitrace.app.sync.readmodel.CertifiedOwnKey;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.chain.entry.OwnKey;
+import com.jitrace.chain.entry.OwnKeyChange;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** Registers, replaces and gives up the signed-in brand's own key. While there is a key, a change waits for its signature. */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class OwnKeyService {
+    private static final String PROOF_TAG = "jitrace/v1/possession\n";
+
+    /** @param proof its signature over the tag and the brand's party, so that a mistyped key cannot lock the brand out */
+    public record OfferedKey(String publicKey, String proof) {}
+
+    public sealed interface Outcome {}
+
+    public record Accepted(long submission) implements Outcome {}
+
+    public record NotChanged(FieldFault fault) implements Outcome {
+        NotChanged(String field, String key) {
+            this(FieldFault.of(field, key));
+        }
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final OrganisationDirectory organisationDirectory;
+    private final HeldDecisionService heldDecisionService;
+    private final ChainRules rules;
+    private final SecurityLog log;
+    private final CertifiedOwnKey certifiedOwnKey;
+
+    @Inject
+    OwnKeyService(
+            UnitOfWork unitOfWork,
+            OrganisationDirectory organisationDirectory,
+            HeldDecisionService heldDecisionService,
+            ChainRules rules,
+            SecurityLog log,
+            CertifiedOwnKey certifiedOwnKey) {
+        this.unitOfWork = unitOfWork;
+        this.organisationDirectory = organisationDirectory;
+        this.heldDecisionService = heldDecisionService;
+        this.rules = rules;
+        this.log = log;
+        this.certifiedOwnKey = certifiedOwnKey;
+    }
+
+    public String brandParty() {
+        return organisationDirectory.brandParty(unitOfWork.user().organisation());
+    }
+
+    public OwnKey current() {
+        return unitOfWork.inTransaction(() -> certifiedOwnKey.at(unitOfWork.now()));
+    }
+
+    /** Registers the first key, or asks to replace the present one. */
+    public Outcome use(OfferedKey key) {
+        return refusal(key).orElseGet(() -> change(current(), Optional.of(key.publicKey()), false));
+    }
+
+    public Outcome giveUp() {
+        return change(current(), Optional.empty(), false);
+    }
+
+    /** @param next the key that follows after the delay; empty for none */
+    public Outcome reportLost(Optional<OfferedKey> next) {
+        return next.flatMap(this::refusal).orElseGet(() -> change(current(), next.map(OfferedKey::publicKey), true));
+    }
+
+    /** Asks to keep a key that was reported lost. */
+    public Outcome veto() {
+        OwnKey key = current();
+        return key.lapses().isEmpty() ? new NotChanged("", "ownkey.not-lost") : change(key, key.pub(), false);
+    }
+
+    private Optional<Outcome> refusal(OfferedKey key) {
+        if (!SignatureVerifier.isKey(key.publicKey())) {
+            return Optional.of(new NotChanged("publicKey", "ownkey.key-bad"));
+        }
+        return SignatureVerifier.verify(key.publicKey(), PROOF_TAG + brandParty(), key.proof())
+                ? Optional.empty()
+                : Optional.of(new NotChanged("proof", "ownkey.proof-bad"));
+    }
+
+    private Outcome change(OwnKey before, Optional<String> next, boolean lost) {
+        RequestOrigin.requireRecentFactor();
+        if (!rules.haveOwnKeys()) {
+            return new NotChanged("", "ownkey.rules-too-old");
+        } else if (before.pub().isEmpty() && (lost || next.isEmpty())) {
+            return new NotChanged("", "ownkey.none");
+        }
+        OwnKeyChange change = new OwnKeyChange(brandParty(), next, before.seq() + 1, lost);
+        return unitOfWork.inTransaction(() -> {
+            Optional<Long> submission = heldDecisionService.addKeyChange(unitOfWork.user(), change);
+            if (submission.isEmpty()) {
+                return new NotChanged("", "ownkey.busy");
+            }
+            log.recordInTransaction(
+                    unitOfWork.user(),
+                    lost ? SecurityEvent.Kind.OWN_KEY_LOST : SecurityEvent.Kind.OWN_KEY_CHANGE,
+                    next.orElse(""));
+            return new Accepted(submission.get());
+        });
+    }
+}

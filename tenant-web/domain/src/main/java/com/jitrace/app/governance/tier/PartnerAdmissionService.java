@@ -1,0 +1,152 @@
+package com.jitrace.app.governance.tier;
+
+import com.jitrace.app.governance.PartnerRequestCreator;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.ImportRun;
+import com.jitrace.app.organisation.partner.PartnerDetails;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
+import com.jitrace.app.organisation.partner.PartnerEntry;
+import com.jitrace.app.organisation.suspension.Suspension;
+import com.jitrace.app.organisation.tenancy.Organisation;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.chainstatus.ChainAvailability;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.table.SaveResult;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Admits a partner and authorises it, without the operators. One without a sign-in name is only listed: it gets no organisation and no database. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR})
+public class PartnerAdmissionService {
+    public sealed interface Outcome {}
+
+    /**
+     * On its way to the chain.
+     *
+     * @param token of the link for a new organisation's first account, if the form named one; it cannot be shown again
+     */
+    public record Admitted(String name, String party, long submission, Optional<String> token) implements Outcome {}
+
+    /** Nothing was changed. */
+    public record NotAdmitted(List<FieldFault> faults) implements Outcome {
+        NotAdmitted(String field, String key) {
+            this(List.of(FieldFault.of(field, key)));
+        }
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final AdmittingPartyService admittingPartyService;
+    private final PartnerRequestCreator partnerRequestCreator;
+    private final DirectoryWriter writer;
+    private final ChainAvailability chain;
+
+    @Inject
+    PartnerAdmissionService(
+            UnitOfWork unitOfWork,
+            AdmittingPartyService admittingPartyService,
+            PartnerRequestCreator partnerRequestCreator,
+            DirectoryWriter writer,
+            ChainAvailability chain) {
+        this.unitOfWork = unitOfWork;
+        this.admittingPartyService = admittingPartyService;
+        this.partnerRequestCreator = partnerRequestCreator;
+        this.writer = writer;
+        this.chain = chain;
+    }
+
+    /** @param under the id of the {@link AdmittingParty} */
+    public Outcome admit(String under, PartnerForm form) {
+        Optional<AdmittingParty> patron = admittingPartyService.find(under);
+        List<FieldFault> faults =
+                patron.map(one -> faults(one, form)).orElseGet(() -> List.of(admittingPartyService.whyNone()));
+        if (!faults.isEmpty()) {
+            return new NotAdmitted(faults);
+        }
+        chain.mustBeOpen();
+        OrganisationId brand = patron.orElseThrow().party().tenant();
+        if (form.isListed()) {
+            return admit(patron.get(), form.shownName(), form, Optional.empty(), Optional.empty());
+        } else if (form.reference().isEmpty()) {
+            return partnerRequestCreator
+                    .create(
+                            brand,
+                            form.name(),
+                            form.login(),
+                            AuthorisationPreset.named(form.kind()).orElseThrow().roles())
+                    .map(created -> admit(
+                            patron.get(),
+                            form.name(),
+                            form,
+                            Optional.of(created.organisation().id()),
+                            Optional.of(created.token())))
+                    .orElseGet(() -> new NotAdmitted("name", "apply.name-taken"));
+        }
+        Optional<Organisation> known = partnerRequestCreator.byReference(form.reference());
+        if (known.isEmpty()
+                || !partnerRequestCreator.isAdmissible(brand, known.get().id())) {
+            return new NotAdmitted(
+                    "reference", known.isEmpty() ? "partners.reference-unknown" : "tiers.admitted-already");
+        }
+        partnerRequestCreator.ask(brand, known.get().id());
+        return admit(
+                patron.get(), known.get().name(), form, Optional.of(known.get().id()), Optional.empty());
+    }
+
+    private List<FieldFault> faults(AdmittingParty patron, PartnerForm form) {
+        if (admittingPartyService.isBrandSuspended(patron)) {
+            return List.of(FieldFault.of("", Suspension.REFUSAL));
+        }
+        List<FieldFault> faults = new ArrayList<>(faultsOfName(patron, form, writer.directoryOf(patron)));
+        if (form.isListed()) {
+            writer.againstListing(patron, 1).ifPresent(faults::add);
+        }
+        if (!patron.isBrand() && !form.details().equals(PartnerDetails.NONE)) {
+            faults.add(FieldFault.of("", "partners.details-by-brand"));
+        }
+        faults.addAll(patron.faults(form));
+        return faults;
+    }
+
+    /** Also those of its details and its sign-in name. */
+    List<FieldFault> faultsOfName(AdmittingParty patron, PartnerForm form, PartnerDirectory directory) {
+        PartnerEntry entry = new PartnerEntry("", form.shownName(), patron.asParent(), form.details());
+        if (form.isListed()) {
+            return PartnerEntryValidator.of(entry, directory);
+        }
+        List<FieldFault> faults = new ArrayList<>(PartnerEntryValidator.ofDetails(form.details()));
+        PartnerEntryValidator.ofNumber(entry, directory).ifPresent(faults::add);
+        OrganisationId brand = patron.party().tenant();
+        if (form.reference().isEmpty()) {
+            partnerRequestCreator
+                    .againstName(brand, form.name())
+                    .ifPresent(key -> faults.add(FieldFault.of("name", key)));
+            partnerRequestCreator.againstLogin(form.login()).ifPresent(key -> faults.add(FieldFault.of("login", key)));
+        } else {
+            partnerRequestCreator.againstNumber(brand).ifPresent(key -> faults.add(FieldFault.of("reference", key)));
+        }
+        return faults;
+    }
+
+    private Outcome admit(
+            AdmittingParty patron,
+            String name,
+            PartnerForm form,
+            Optional<OrganisationId> organisation,
+            Optional<String> token) {
+        NewPartner partner = NewPartner.of(patron, name, form, organisation, unitOfWork::newId, unitOfWork.now());
+        return switch (writer.write(patron, DirectoryChange.adding(partner), ImportRun.DIRECT)) {
+            case SaveResult.NotStored not -> new NotAdmitted(not.faults());
+            case SaveResult.Stored stored -> {
+                organisation.ifPresent(
+                        id -> partnerRequestCreator.admitted(patron.party().tenant(), id));
+                yield new Admitted(name, partner.party(), stored.submissions().getLast(), token);
+            }
+        };
+    }
+}

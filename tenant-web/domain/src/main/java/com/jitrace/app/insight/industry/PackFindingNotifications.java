@@ -1,0 +1,52 @@
+package com.jitrace.app.insight.industry;
+
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Set;
+
+/** Has business steps and thefts reviewed at once, and notifies the brand of each kind of finding at most once an hour. */
+@ApplicationScoped
+class PackFindingNotifications implements DomainEventListener {
+
+    private final StepReviewTask stepReviewTask;
+    private final NotificationCreator notificationCreator;
+
+    @Inject
+    PackFindingNotifications(StepReviewTask stepReviewTask, NotificationCreator notificationCreator) {
+        this.stepReviewTask = stepReviewTask;
+        this.notificationCreator = notificationCreator;
+    }
+
+    @Override
+    public String name() {
+        return "pack-findings";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of("entry.observe", "entry.stolen", StepFlagged.TYPE);
+    }
+
+    @Override
+    public Result handle(OrganisationId organisation, StoredEvent event) {
+        if (event.type().equals(StepFlagged.TYPE)) {
+            StepFlagged flagged = event.as(StepFlagged.class);
+            String batch = flagged.goods().substring(0, flagged.goods().indexOf('/'));
+            notificationCreator.send(
+                    organisation,
+                    event,
+                    NotificationRecipients.roles(Role.BRAND_ADMIN, Role.BRAND_USER)
+                            .get(StepFlagged.TYPE, batch, "/console/findings.xhtml")
+                            .onceAnHour(flagged.pack() + " " + flagged.code() + " "));
+        } else {
+            stepReviewTask.run(organisation);
+        }
+        return Result.DONE;
+    }
+}

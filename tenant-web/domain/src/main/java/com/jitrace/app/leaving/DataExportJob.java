@@ -1,0 +1,145 @@
+package com.jitrace.app.leaving;
+
+import com.jitrace.app.goods.adoption.AdoptionQueries;
+import com.jitrace.app.goods.code.CodeExportJob;
+import com.jitrace.app.goods.media.MediaFile;
+import com.jitrace.app.goods.media.MediaFileFinder;
+import com.jitrace.app.goods.media.MediaFileQueries;
+import com.jitrace.app.goods.media.PictureRepository;
+import com.jitrace.app.organisation.job.JobHandler;
+import com.jitrace.app.organisation.job.JobResult;
+import com.jitrace.app.organisation.job.JobRun;
+import com.jitrace.app.organisation.job.PrivateResultFile;
+import com.jitrace.app.organisation.schema.TableCatalogue;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.IssuedCodeQueries;
+import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
+import com.jitrace.chain.gateway.ChainGateway;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The job that writes an organisation's export (docs/spec/documents.md); nothing of it is held in memory. */
+@ApplicationScoped
+class DataExportJob implements JobHandler {
+    /** Files and proofs, beside a step for each table, each batch of codes and each code of the site. */
+    private static final int FURTHER_STEPS = 2;
+
+    private final Databases databases;
+    private final ChainGateway chain;
+    private final CodeExportJob codeExportJob;
+    private final MediaFileFinder mediaFileFinder;
+    private final StaticSiteWriter staticSiteWriter;
+    private final AdoptionQueries adoptionQueries;
+    private final MediaFileQueries mediaFileQueries;
+    private final PictureRepository pictureRepository;
+    private final ExportQueries exportQueries;
+    private final TableExportQueries.Factory tableExportQueriesFactory;
+    private final ItemHistoryQueries itemHistoryQueries;
+    private final IssuedCodeQueries issuedCodeQueries;
+    private final TableCatalogue tableCatalogue;
+
+    @Inject
+    DataExportJob(
+            Databases databases,
+            ChainGateway chain,
+            CodeExportJob codeExportJob,
+            MediaFileFinder mediaFileFinder,
+            StaticSiteWriter staticSiteWriter,
+            AdoptionQueries adoptionQueries,
+            MediaFileQueries mediaFileQueries,
+            PictureRepository pictureRepository,
+            ExportQueries exportQueries,
+            TableExportQueries.Factory tableExportQueriesFactory,
+            ItemHistoryQueries itemHistoryQueries,
+            IssuedCodeQueries issuedCodeQueries,
+            TableCatalogue tableCatalogue) {
+        this.tableCatalogue = tableCatalogue;
+        this.issuedCodeQueries = issuedCodeQueries;
+        this.staticSiteWriter = staticSiteWriter;
+        this.databases = databases;
+        this.chain = chain;
+        this.codeExportJob = codeExportJob;
+        this.mediaFileFinder = mediaFileFinder;
+        this.adoptionQueries = adoptionQueries;
+        this.mediaFileQueries = mediaFileQueries;
+        this.pictureRepository = pictureRepository;
+        this.exportQueries = exportQueries;
+        this.tableExportQueriesFactory = tableExportQueriesFactory;
+        this.itemHistoryQueries = itemHistoryQueries;
+    }
+
+    @Override
+    public String kind() {
+        return DataExportService.KIND;
+    }
+
+    @Override
+    public JobResult run(JobRun run) throws IOException, InterruptedException {
+        OrganisationId own = run.organisation();
+        List<String> batches = run.parameters().whole("codes") == 1
+                ? databases.inTransaction(own, () -> exportQueries.certifiedBatches())
+                : List.of();
+        long siteCodes = run.parameters().optionalWhole("site").isPresent()
+                ? databases.inTransaction(own, issuedCodeQueries::count)
+                : 0;
+        if (siteCodes > StaticSiteWriter.CODES_MAX) {
+            return new JobResult.NotDone("leaving.SITE_TOO_LARGE", "");
+        }
+        PrivateResultFile result = new PrivateResultFile(run);
+        ExportZip zip = new ExportZip(
+                run, result.open(), siteCodes + tableCatalogue.exported().size() + batches.size() + FURTHER_STEPS);
+        try (zip) {
+            TableExportQueries tables = tableExportQueriesFactory.create(databases, own, zip);
+            tables.writeAccounts();
+            for (String table : tableCatalogue.exported()) {
+                tables.write(table);
+                zip.stepDone();
+            }
+            Set<String> adopted = databases.readOnly(own, adoptionQueries::batches);
+            for (String ref : batches) {
+                if (adopted.contains(ref)) {
+                    codeExportJob.writeSerials(run, ref, zip.file("serials/" + ref + ".txt"), zip::alive);
+                }
+                codeExportJob.writeBatch(run, ref, zip.file("codes/" + ref + ".csv"), item -> zip.alive());
+                codeExportJob.writeSalts(run, ref, zip.file("codes/" + ref + ".salts"), item -> zip.alive());
+                zip.stepDone();
+            }
+            if (siteCodes > 0) {
+                staticSiteWriter.write(own, batches, zip);
+            }
+            writeFiles(own, zip, siteCodes > 0);
+            zip.stepDone();
+            new ProofExportWriter(databases, exportQueries, itemHistoryQueries, chain, own, zip).write();
+        }
+        return new JobResult.Finished(
+                Optional.of(result.written("jitrace-export.zip", "application/zip", zip.files())), "");
+    }
+
+    private void writeFiles(OrganisationId own, ExportZip zip, boolean withSite) throws IOException {
+        for (String hash : databases.inTransaction(own, () -> pictureRepository.hashes())) {
+            for (byte[] picture : databases.inTransaction(own, () -> pictureRepository.content(hash))) {
+                zip.file("files/" + hash + ".jpg").write(picture);
+                if (withSite) {
+                    zip.file("site/static/" + hash + ".jpg").write(picture);
+                }
+            }
+        }
+        for (String hash : databases.inTransaction(own, () -> mediaFileQueries.hashes())) {
+            Optional<MediaFile> file = mediaFileFinder.find(own, hash);
+            if (file.isPresent()) {
+                mediaFileFinder
+                        .content(own, file.get())
+                        .write(
+                                0,
+                                file.get().bytes() - 1,
+                                zip.file("files/" + hash + "."
+                                        + file.get().kind().ending()));
+            }
+        }
+    }
+}

@@ -1,0 +1,256 @@
+package com.jitrace.app.organisation.account;
+
+import com.jitrace.app.organisation.credential.PasswordHasher;
+import com.jitrace.app.organisation.credential.PasswordRule;
+import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.mail.MailContent;
+import com.jitrace.app.organisation.mail.MailQueue;
+import com.jitrace.app.organisation.mail.MailRecipient;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.OrganisationRepository;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/** Manages links that open an account. They are random, stored only as a hash, and work once and for seven days. */
+@ApplicationScoped
+public class InvitationService {
+
+    public sealed interface Acceptance permits Joined, NotJoined {}
+
+    public record Joined(String login) implements Acceptance {}
+
+    /**
+     * No account was opened.
+     *
+     * @param code key of the text that says what to do
+     */
+    public record NotJoined(String code) implements Acceptance {}
+
+    /** The data shown to an invited person before choosing a password. */
+    public record Welcome(String organisation, String login, String name, String invitedBy) {}
+
+    /** Stands for the account that made an invitation when the installation itself made it. */
+    public static final String BY_THE_INSTALLATION = "0".repeat(32);
+
+    static final Duration VALID = Duration.ofDays(7);
+
+    private final Databases databases;
+    private final Clock clock;
+    private final RandomGenerator random;
+    private final SecurityLog log;
+    private final AccountQueries accountQueries;
+    private final AccountRepository accountRepository;
+    private final InvitationRepository invitationRepository;
+    private final MailboxRepository mailboxRepository;
+    private final OrganisationRepository organisationRepository;
+
+    @Inject
+    private MailQueue mail;
+
+    @Inject
+    InvitationService(
+            Databases databases,
+            Clock clock,
+            RandomGenerator random,
+            SecurityLog log,
+            AccountQueries accountQueries,
+            AccountRepository accountRepository,
+            InvitationRepository invitationRepository,
+            MailboxRepository mailboxRepository,
+            OrganisationRepository organisationRepository) {
+        this.databases = databases;
+        this.clock = clock;
+        this.random = random;
+        this.log = log;
+        this.accountQueries = accountQueries;
+        this.accountRepository = accountRepository;
+        this.invitationRepository = invitationRepository;
+        this.mailboxRepository = mailboxRepository;
+        this.organisationRepository = organisationRepository;
+    }
+
+    /**
+     * Invites a person and returns the token of the link, which cannot be shown again. An open invitation for the same name in the same organisation
+     * becomes invalid. The calling use case has checked the permission.
+     */
+    public String invite(OrganisationId organisation, Invitee guest, String byAccount) {
+        return invite(organisation, guest, byAccount, old -> true);
+    }
+
+    /** The same, but invitations that other accounts made for this name stay valid until one is used. */
+    public String inviteBeside(OrganisationId organisation, Invitee guest, String byAccount) {
+        return invite(organisation, guest, byAccount, old -> old.createdBy().equals(byAccount));
+    }
+
+    private String invite(OrganisationId organisation, Invitee guest, String byAccount, Predicate<Invitation> ends) {
+        return databases.inControlTransaction(() -> add(organisation, guest, byAccount, ends));
+    }
+
+    /** Sends the link and shows it to no one, so its use confirms the address. Returns the key of a text when it is refused. */
+    Optional<String> send(SignedIn by, Invitee guest, MailRecipient to) {
+        return databases.inControlTransaction(() -> {
+            Optional<String> refusal = mail.refusal(to, "invitation");
+            if (refusal.isEmpty()) {
+                String token = add(by.organisation(), guest, by.accountId(), old -> true);
+                open(token).orElseThrow().sentTo(to);
+                mail.add(
+                        by.organisationId(),
+                        MailContent.of(
+                                to,
+                                "invitation",
+                                "/console/join.xhtml?token=" + token,
+                                by.displayName(),
+                                by.organisationName(),
+                                guest.login()));
+            }
+            return refusal;
+        });
+    }
+
+    private String add(OrganisationId organisation, Invitee guest, String byAccount, Predicate<Invitation> ends) {
+        String token = SecretTokens.random(random);
+        long now = clock.millis();
+        invitationRepository.unused(organisation, guest.login()).stream()
+                .filter(ends)
+                .forEach(old -> old.use(now));
+        String id = OrganisationId.random(random).value();
+        invitationRepository.insert(new Invitation(id, SecretTokens.sha256(token), organisation, guest, byAccount)
+                .between(now, now + VALID.toMillis()));
+        return token;
+    }
+
+    /** A link for an organisation's first account; empty if it has one. The calling use case has checked the permission. */
+    public Optional<String> inviteFirst(OrganisationId organisation, Invitee guest, String byAccount) {
+        return databases.inControlTransaction(
+                () -> accountRepository.ofOrganisation(organisation).isEmpty()
+                        ? Optional.of(add(organisation, guest, byAccount, old -> true))
+                        : Optional.empty());
+    }
+
+    /** A new link for the first person of an organisation that has no account yet, if somebody of the caller's organisation made the old one. */
+    public Optional<String> renewFirst(OrganisationId organisation, SignedIn by) {
+        return databases.inControlTransaction(() -> invitationRepository
+                .first(organisation)
+                .filter(first -> accountRepository.ofOrganisation(organisation).isEmpty())
+                .filter(first -> accountRepository
+                        .find(first.createdBy())
+                        .filter(maker -> maker.organisationId().equals(by.organisationId()))
+                        .isPresent())
+                .map(first -> add(organisation, first.guest(), by.accountId(), old -> true)));
+    }
+
+    /** Ends the open invitations for this name, except the installation's own; false when there is none. */
+    boolean withdraw(OrganisationId organisation, String login) {
+        return databases.inControlTransaction(() -> {
+            List<Invitation> open = invitationRepository.unused(organisation, login).stream()
+                    .filter(one -> !one.createdBy().equals(BY_THE_INSTALLATION))
+                    .toList();
+            open.forEach(one -> one.use(clock.millis()));
+            return !open.isEmpty();
+        });
+    }
+
+    /** The invitations into an organisation that can still be used, the oldest first. */
+    List<TeamService.Expected> pending(OrganisationId organisation) {
+        long now = clock.millis();
+        return databases.inControlTransaction(() -> invitationRepository.pending(organisation, now).stream()
+                .map(i -> new TeamService.Expected(
+                        i.guest().login(),
+                        i.guest().name(),
+                        i.guest().roles(),
+                        i.expiresAt(),
+                        accountRepository.maker(i)))
+                .toList());
+    }
+
+    /**
+     * Whether a sign-in name may be given to a person. One for which the installation invited an operator may not, also after that link has ended:
+     * its account signs with that operator's key.
+     */
+    public boolean isFree(String login) {
+        return !hasAccount(login)
+                && databases.inControlTransaction(() -> invitationRepository.foundingInvitations(login).stream()
+                        .noneMatch(first -> first.guest().roles().contains(Role.OPERATOR)));
+    }
+
+    public boolean hasAccount(String login) {
+        return databases.inControlTransaction(
+                () -> accountRepository.findByLogin(login).isPresent());
+    }
+
+    /** The invitation of this link, while it is valid. */
+    public Optional<Welcome> look(String token) {
+        return databases.inControlTransaction(() -> open(token)
+                .map(found -> new Welcome(
+                        accountQueries
+                                .findOrganisation(found.organisation().value())
+                                .orElseThrow()
+                                .name(),
+                        found.guest().login(),
+                        found.guest().name(),
+                        accountRepository.inviter(found))));
+    }
+
+    /** Opens the account with this password; the link cannot be used again. */
+    public Acceptance accept(String token, String password) {
+        Optional<Welcome> seen = look(token);
+        if (seen.isEmpty()) {
+            return new NotJoined("join.gone");
+        }
+        Optional<String> fault = PasswordRule.fault(password, seen.get().login());
+        if (fault.isPresent()) {
+            return new NotJoined(fault.get());
+        }
+        String hash = PasswordHasher.hash(password, random);
+        Optional<SignedIn> joined = databases.inControlTransaction(() -> open(token)
+                .filter(found ->
+                        accountRepository.findByLogin(found.guest().login()).isEmpty())
+                .map(found -> join(found, hash)));
+        joined.ifPresent(who -> log.record(who, SecurityEvent.Kind.JOINED, ""));
+        joined.filter(who -> who.has(Role.BRAND_ADMIN))
+                .ifPresent(who -> log.record(
+                        who, SecurityEvent.Kind.ADMINISTRATOR, seen.get().login()));
+        return joined.isPresent() ? new Joined(seen.get().login()) : new NotJoined("join.gone");
+    }
+
+    private SignedIn join(Invitation invitation, String passwordHash) {
+        if (!invitationRepository.lock(invitation) || !invitation.openAt(clock.millis())) {
+            throw new AccessDeniedException("this invitation was used just now");
+        }
+        Invitee guest = invitation.guest();
+        invitationRepository.unused(invitation.organisation(), guest.login()).forEach(one -> one.use(clock.millis()));
+        Account account = new Account(
+                        OrganisationId.random(random).value(),
+                        invitation.organisation().value(),
+                        guest.login(),
+                        guest.name(),
+                        passwordHash,
+                        guest.roles())
+                .createdAt(clock.millis())
+                .asAdministrator(guest.leads());
+        account.sponsoredBy(invitation.createdBy(), clock.millis());
+        accountRepository.insert(account);
+        invitationRepository.flush();
+        invitation
+                .recipient()
+                .ifPresent(to -> mailboxRepository.findOrInsert(account.id()).confirm(to));
+        return account.signedIn(accountQueries
+                .findOrganisation(account.organisationId())
+                .orElseThrow()
+                .name());
+    }
+
+    private Optional<Invitation> open(String token) {
+        return invitationRepository
+                .findByToken(token)
+                .filter(found ->
+                        found.openAt(clock.millis()) && !organisationRepository.hasEnded(found.organisation()));
+    }
+}

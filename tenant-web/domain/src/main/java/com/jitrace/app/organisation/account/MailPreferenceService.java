@@ -1,0 +1,141 @@
+package com.jitrace.app.organisation.account;
+
+import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.mail.MailContent;
+import com.jitrace.app.organisation.mail.MailQueue;
+import com.jitrace.app.organisation.mail.MailRecipient;
+import com.jitrace.app.organisation.mail.QueuedMail;
+import com.jitrace.app.organisation.mail.QueuedMailRepository;
+import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.text.Language;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** Lets each signed-in person choose their address, and what is sent to it how often. */
+@ApplicationScoped
+public class MailPreferenceService {
+    private static final Duration LINK_VALID = Duration.ofDays(3);
+
+    @Inject
+    private Clock clock;
+
+    @Inject
+    private RandomGenerator random;
+
+    private final Databases databases;
+    private final AccountService accountService;
+    private final MailQueue mail;
+    private final SecurityLog log;
+    private final CurrentUser user;
+    private final AccountRepository accountRepository;
+    private final MailboxRepository mailboxRepository;
+    private final PasswordLinkRepository passwordLinkRepository;
+    private final QueuedMailRepository queuedMailRepository;
+
+    @Inject
+    MailPreferenceService(
+            Databases databases,
+            AccountService accountService,
+            MailQueue mail,
+            SecurityLog log,
+            CurrentUser user,
+            AccountRepository accountRepository,
+            MailboxRepository mailboxRepository,
+            PasswordLinkRepository passwordLinkRepository,
+            QueuedMailRepository queuedMailRepository) {
+        this.databases = databases;
+        this.accountService = accountService;
+        this.mail = mail;
+        this.log = log;
+        this.user = user;
+        this.accountRepository = accountRepository;
+        this.mailboxRepository = mailboxRepository;
+        this.passwordLinkRepository = passwordLinkRepository;
+        this.queuedMailRepository = queuedMailRepository;
+    }
+
+    public Mailbox own() {
+        return databases.inControlTransaction(
+                () -> mailboxRepository.findOrNew(user.required().accountId()));
+    }
+
+    /** Sends a link to a new address; returns the key of a text when it is refused. It takes the password, because the address can replace it. */
+    public Optional<String> ask(MailRecipient to, String password) {
+        RequestOrigin.requireRecentFactor();
+        SignedIn who = user.required();
+        String token = SecretTokens.random(random);
+        return accountService
+                .refusePassword(who, password)
+                .or(() -> databases.inControlTransaction(() -> {
+                    Optional<String> refusal = mail.refusal(to, "address");
+                    if (refusal.isEmpty()) {
+                        mailboxRepository
+                                .findOrInsert(who.accountId())
+                                .want(to, token, clock.millis() + LINK_VALID.toMillis());
+                        mail.add(
+                                who.organisationId(),
+                                MailContent.of(to, "address", "/console/mail.xhtml?code=" + token));
+                    }
+                    return refusal;
+                }));
+    }
+
+    /** The link works only for the signed-in person who asked for it, so a mistyped address gives a stranger nothing. */
+    public boolean confirm(String token) {
+        Optional<MailRecipient> wanted = own().wantedWith(token, clock.millis());
+        wanted.ifPresent(to -> replace(box -> box.confirm(to)));
+        return wanted.isPresent();
+    }
+
+    public void remove() {
+        replace(Mailbox::clear);
+    }
+
+    /** The address that ends is told, and the links for a new password that it got end too. */
+    private void replace(Consumer<Mailbox> change) {
+        SignedIn who = user.required();
+        databases.inControlTransaction(() -> {
+            Mailbox box = mailboxRepository.findOrInsert(who.accountId());
+            box.recipient()
+                    .ifPresent(old -> mail.add(
+                            who.organisationId(), MailContent.of(old, "address-ended", "/console/mail.xhtml")));
+            passwordLinkRepository.endAll(who.accountId(), clock.millis());
+            change.accept(box);
+            return true;
+        });
+        log.record(who, SecurityEvent.Kind.MAIL_ADDRESS, "");
+    }
+
+    public void choose(Map<Mailbox.Topic, Mailbox.Pace> paces, Language language) {
+        databases.inControlTransaction(() -> {
+            mailboxRepository.findOrInsert(user.required().accountId()).choose(paces, language);
+            return true;
+        });
+    }
+
+    /** Undelivered e-mails: the user's own; for administrators those of the organisation, for leading operators those to applicants too. */
+    public List<QueuedMail> undelivered() {
+        SignedIn who = user.required();
+        Mailbox own = own();
+        return databases.inControlTransaction(() -> {
+            boolean leads =
+                    accountRepository.find(who.accountId()).orElseThrow().leads();
+            return queuedMailRepository
+                    .undelivered(
+                            who.has(Role.OPERATOR)
+                                    ? List.of(who.organisationId(), MailQueue.APPLICANTS)
+                                    : List.of(who.organisationId()))
+                    .stream()
+                    .filter(one -> leads || List.of(own.address(), own.wanted()).contains(one.address()))
+                    .toList();
+        });
+    }
+}

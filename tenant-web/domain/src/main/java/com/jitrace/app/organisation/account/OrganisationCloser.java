@@ -1,0 +1,67 @@
+package com.jitrace.app.organisation.account;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+
+/** Closes the accounts of organisations whose announced end has come. Their databases stay, because readers' pages are made from them. */
+@ApplicationScoped
+public class OrganisationCloser {
+
+    private static final List<String> TABLES_OF_ORGANISATIONS =
+            List.of("identity_provider", "invitation", "queued_mail");
+
+    private final Databases databases;
+    private final AccountService accountService;
+    private final SecurityLog log;
+    private final Clock clock;
+    private final AccountQueries accountQueries;
+    private final AccountRepository accountRepository;
+
+    @Inject
+    OrganisationCloser(
+            Databases databases,
+            AccountService accountService,
+            SecurityLog log,
+            Clock clock,
+            AccountQueries accountQueries,
+            AccountRepository accountRepository) {
+        this.databases = databases;
+        this.accountService = accountService;
+        this.log = log;
+        this.clock = clock;
+        this.accountQueries = accountQueries;
+        this.accountRepository = accountRepository;
+    }
+
+    public void round() {
+        long now = clock.millis();
+        for (String id : databases.inControlTransaction(() -> accountQueries.organisationsDueToEnd(now))) {
+            databases.inControlTransaction(() -> {
+                // another web node, or an administrator who withdraws the end, may be faster
+                if (accountQueries.lockIfDueToEnd(id, now)) {
+                    close(new OrganisationId(id));
+                }
+                return true;
+            });
+        }
+    }
+
+    private void close(OrganisationId organisation) {
+        List<Account> team = accountRepository.ofOrganisation(organisation);
+        team.forEach(account -> accountService.erase(account));
+        List<String> ids = team.stream().map(Account::id).toList();
+        accountRepository.endLinksMadeBy(ids, clock.millis());
+        for (String table : TABLES_OF_ORGANISATIONS) {
+            accountQueries.deleteRowsOf(table, organisation);
+        }
+        accountQueries.markEnded(organisation);
+        databases.afterCommit(() -> {
+            ids.forEach(accountService::changed);
+            log.recordOfInstallation(organisation, SecurityEvent.Kind.ENDED, "");
+        });
+    }
+}

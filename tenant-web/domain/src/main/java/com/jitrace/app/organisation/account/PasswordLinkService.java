@@ -1,0 +1,202 @@
+package com.jitrace.app.organisation.account;
+
+import com.jitrace.app.organisation.background.BackgroundExecutor;
+import com.jitrace.app.organisation.credential.FailedSignInRepository;
+import com.jitrace.app.organisation.credential.PasswordHasher;
+import com.jitrace.app.organisation.credential.PasswordRule;
+import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.mail.MailContent;
+import com.jitrace.app.organisation.mail.MailQueue;
+import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Manages links for users who lost their password. They are random, stored only as a hash, and work once and for a day. */
+@ApplicationScoped
+public class PasswordLinkService {
+
+    public sealed interface Choice permits Chosen, NotChosen {}
+
+    /** The password was changed, and every session of the account has ended. */
+    public record Chosen(String login) implements Choice {}
+
+    /**
+     * The password was not changed.
+     *
+     * @param code key of the text that says what to do
+     */
+    public record NotChosen(String code) implements Choice {}
+
+    static final Duration VALID = Duration.ofDays(1);
+
+    private final Databases databases;
+    private final AccountService accountService;
+    private final SecurityLog log;
+    private final Clock clock;
+    private final RandomGenerator random;
+    private final AccountQueries accountQueries;
+    private final AccountRepository accountRepository;
+    private final ApiKeyRepository apiKeyRepository;
+    private final MailboxRepository mailboxRepository;
+    private final PasswordLinkRepository passwordLinkRepository;
+
+    @Inject
+    private MailQueue mail;
+
+    @Inject
+    private BackgroundExecutor background;
+
+    @Inject
+    private FailedSignInRepository failedSignInRepository;
+
+    @Inject
+    PasswordLinkService(
+            Databases databases,
+            AccountService accountService,
+            SecurityLog log,
+            Clock clock,
+            RandomGenerator random,
+            AccountQueries accountQueries,
+            AccountRepository accountRepository,
+            ApiKeyRepository apiKeyRepository,
+            MailboxRepository mailboxRepository,
+            PasswordLinkRepository passwordLinkRepository) {
+        this.databases = databases;
+        this.accountService = accountService;
+        this.log = log;
+        this.clock = clock;
+        this.random = random;
+        this.accountQueries = accountQueries;
+        this.accountRepository = accountRepository;
+        this.apiKeyRepository = apiKeyRepository;
+        this.mailboxRepository = mailboxRepository;
+        this.passwordLinkRepository = passwordLinkRepository;
+    }
+
+    /** Creates a link for this account and returns its token, which cannot be shown again; earlier links become invalid. */
+    String make(Account account, String byAccount) {
+        passwordLinkRepository.endAll(account.id(), clock.millis());
+        return add(account, byAccount);
+    }
+
+    /** The links that wait for a second operator. */
+    List<PasswordLink> unconfirmed() {
+        return passwordLinkRepository.unconfirmed().stream()
+                .filter(link -> link.awaitsConfirmation(
+                        accountRepository.find(link.accountId()).orElseThrow(), clock.millis()))
+                .toList();
+    }
+
+    /**
+     * Sends a link to the confirmed address of this account, if there is one. Anyone can ask, so it ends no other link, and it works after the answer,
+     * whose time must not tell whether the name exists.
+     */
+    public void sendTo(String login) {
+        background.execute(() -> databases.inControlTransaction(() -> {
+            accountRepository
+                    .findByLogin(login)
+                    .filter(account -> !account.disabled())
+                    .ifPresent(account -> send(account));
+            return true;
+        }));
+    }
+
+    private void send(Account account) {
+        mailboxRepository
+                .findOrNew(account.id())
+                .recipient()
+                .filter(to -> mail.refusal(to, "password").isEmpty())
+                .ifPresent(to -> {
+                    String link = "/console/password.xhtml?token=" + add(account, account.id());
+                    mail.add(account.organisationId(), MailContent.of(to, "password", link, account.login()));
+                });
+    }
+
+    private String add(Account account, String byAccount) {
+        long now = clock.millis();
+        String token = SecretTokens.random(random);
+        passwordLinkRepository.insert(
+                new PasswordLink(SecretTokens.sha256(token), account, byAccount, now, now + VALID.toMillis()));
+        return token;
+    }
+
+    /**
+     * Creates a link for an operator. Only start-up work calls it, at the request of a person who can write into the data folder. Empty when no
+     * enabled operator has this sign-in name.
+     */
+    public Optional<String> makeForOperator(String login) {
+        Optional<Account> operator = databases
+                .inControlTransaction(() -> accountRepository.findByLogin(login))
+                .filter(account -> account.roles().contains(Role.OPERATOR) && !account.disabled());
+        Optional<String> token =
+                operator.map(account -> databases.inControlTransaction(() -> make(account, SecurityLog.INSTALLATION)));
+        operator.ifPresent(account -> log.recordOfInstallation(
+                new OrganisationId(account.organisationId()), SecurityEvent.Kind.PASSWORD_LINK, login));
+        return token;
+    }
+
+    /** The sign-in name for this link, while it is valid. */
+    public Optional<String> login(String token) {
+        return databases.inControlTransaction(() -> open(token).map(Account::login));
+    }
+
+    /** Sets the password; the link cannot be used again. */
+    public Choice choose(String token, String password) {
+        Optional<String> login = login(token);
+        Optional<String> fault = login.flatMap(name -> PasswordRule.fault(password, name));
+        if (login.isEmpty() || fault.isPresent()) {
+            return new NotChosen(fault.orElse("password.link-gone"));
+        }
+        String hash = PasswordHasher.hash(password, random);
+        Optional<SignedIn> who =
+                databases.inControlTransaction(() -> open(token).map(account -> {
+                    PasswordLink link = passwordLinkRepository
+                            .find(SecretTokens.sha256(token))
+                            .orElseThrow();
+                    link.use(clock.millis());
+                    if (!link.createdBy().equals(account.id())) {
+                        handOver(account, link.createdBy());
+                    }
+                    account.newPassword(hash);
+                    return accountQueries.describe(account);
+                }));
+        who.ifPresent(person -> {
+            accountService.changed(person.accountId());
+            failedSignInRepository.forgive(
+                    AccountService.triesName(login.get()),
+                    RequestOrigin.current().net());
+            log.record(person, SecurityEvent.Kind.PASSWORD_BY_LINK, "");
+        });
+        return who.isPresent() ? new Chosen(login.get()) : new NotChosen("password.link-gone");
+    }
+
+    /** A helper's link also takes an account back from an intruder, so its other ways to sign in, its API keys and the access that it has given end. */
+    private void handOver(Account account, String helper) {
+        accountRepository.noteReset(account, helper, clock.millis());
+        Mailbox box = mailboxRepository.findOrNew(account.id());
+        box.recipient()
+                .ifPresent(to -> mail.add(
+                        account.organisationId(),
+                        MailContent.of(to, "helped", "/console/account.xhtml", account.login())));
+        box.clear();
+        accountQueries.deleteFactors(account.id());
+        apiKeyRepository.revokeAll(account.id(), clock.millis());
+        accountService.endGrantsOf(account);
+    }
+
+    /** The account for a valid link. It is locked, so that of two simultaneous uses only one succeeds. */
+    private Optional<Account> open(String token) {
+        return passwordLinkRepository
+                .find(SecretTokens.sha256(token))
+                .flatMap(link -> accountRepository
+                        .lock(link.accountId())
+                        .filter(account -> link.opens(account, clock.millis())));
+    }
+}

@@ -1,0 +1,198 @@
+package com.jitrace.app.organisation.account;
+
+import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.session.RequestOrigin;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Creates links with which users who lost their password can choose a new one. An administrator creates them for users of their organisation, an
+ * operator for the only administrator of an organisation. There are none for operators, because one person could then sign with two accounts.
+ */
+@ApplicationScoped
+public class PasswordResetService {
+    public sealed interface Help permits Link, NoLink {}
+
+    /**
+     * A new link.
+     *
+     * @param login sign-in name of the account
+     * @param token of the link; it cannot be shown again
+     * @param pending whether it works only after a second operator has confirmed it
+     */
+    public record Link(String login, String token, boolean pending) implements Help {}
+
+    /** An operator's link that waits for a second operator. */
+    public record PendingLink(String organisationId, String organisation, String login, String madeBy) {}
+
+    /**
+     * No link was created.
+     *
+     * @param code key of the text that says why; "team.unknown" also for accounts outside the caller's reach
+     */
+    public record NoLink(String code) implements Help {}
+
+    private final Databases databases;
+    private final LinkedAccountFinder linkedAccountFinder;
+    private final PasswordLinkService passwordLinkService;
+    private final SecurityLog log;
+    private final CurrentUser user;
+    private final AccountRepository accountRepository;
+    private final PasswordLinkRepository passwordLinkRepository;
+
+    @Inject
+    PasswordResetService(
+            Databases databases,
+            LinkedAccountFinder linkedAccountFinder,
+            PasswordLinkService passwordLinkService,
+            SecurityLog log,
+            CurrentUser user,
+            AccountRepository accountRepository,
+            PasswordLinkRepository passwordLinkRepository) {
+        this.databases = databases;
+        this.linkedAccountFinder = linkedAccountFinder;
+        this.passwordLinkService = passwordLinkService;
+        this.log = log;
+        this.user = user;
+        this.accountRepository = accountRepository;
+        this.passwordLinkRepository = passwordLinkRepository;
+    }
+
+    /** Creates a link for a user of the caller's organisation. */
+    @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
+    public Help helpColleague(String accountId) {
+        if (!leads()) {
+            throw new AccessDeniedException(
+                    "only an administrator of the organisation helps its people with their passwords");
+        }
+        SignedIn admin = user.required();
+        return help(
+                admin.organisation(),
+                () -> accountRepository
+                        .find(accountId)
+                        .filter(account -> account.organisationId().equals(admin.organisationId())));
+    }
+
+    /** Creates a link for the only administrator of an organisation. */
+    @Allowed(Role.OPERATOR)
+    public Help helpLastAdministrator(OrganisationId organisation) {
+        return help(organisation, () -> {
+            List<Account> leaders = accountRepository.leaders(Optional.of(organisation));
+            return leaders.size() == 1 ? Optional.of(leaders.get(0)) : Optional.empty();
+        });
+    }
+
+    /** The sign-in names of administrators without a second one in their organisation, by the organisation's id. */
+    @Allowed(Role.OPERATOR)
+    public Map<String, String> lastAdministrators() {
+        Map<String, String> alone = new TreeMap<>();
+        databases.inControlTransaction(() -> accountRepository.leaders(Optional.empty())).stream()
+                .collect(Collectors.groupingBy(Account::organisationId))
+                .forEach((organisation, leaders) -> {
+                    if (leaders.size() == 1) {
+                        alone.put(organisation, leaders.get(0).login());
+                    }
+                });
+        return alone;
+    }
+
+    private Help help(OrganisationId organisation, Supplier<Optional<Account>> whom) {
+        RequestOrigin.requireRecentFactor();
+        SignedIn helper = user.required();
+        Help help = databases.inControlTransaction(() -> whom.get()
+                .<Help>map(account -> refusal(account.id(), account.roles(), account.disabled(), helper)
+                        .or(() -> account.federated() ? Optional.of("provider.decides") : Optional.empty())
+                        .<Help>map(NoLink::new)
+                        .orElseGet(() -> make(account, helper)))
+                .orElseGet(() -> new NoLink("team.unknown")));
+        if (help instanceof Link link) {
+            log.record(organisation, helper, SecurityEvent.Kind.PASSWORD_LINK, link.login());
+        }
+        return help;
+    }
+
+    private Link make(Account account, SignedIn helper) {
+        String token = passwordLinkService.make(account, helper.accountId());
+        boolean pending = !account.organisationId().equals(helper.organisationId())
+                && linkedAccountFinder.hasSecondOperator(helper);
+        if (pending) {
+            passwordLinkRepository
+                    .find(SecretTokens.sha256(token))
+                    .orElseThrow()
+                    .requireConfirmation();
+        }
+        return new Link(account.login(), token, pending);
+    }
+
+    /** The links that the signed-in operator can confirm. */
+    @Allowed(Role.OPERATOR)
+    public List<PendingLink> toConfirm() {
+        return databases.inControlTransaction(() -> passwordLinkService.unconfirmed().stream()
+                .filter(link -> !linkedAccountFinder.mayBeOnePerson(user.required(), link.createdBy()))
+                .map(link -> accountRepository.describe(link))
+                .toList());
+    }
+
+    /** Lets another operator's link for this organisation work. Returns the key of a text when it is refused. */
+    @Allowed(Role.OPERATOR)
+    public Optional<String> confirm(String organisationId) {
+        RequestOrigin.requireRecentFactor();
+        SignedIn second = user.required();
+        return databases.inControlTransaction(() -> {
+            Optional<PasswordLink> link = passwordLinkService.unconfirmed().stream()
+                    .filter(one ->
+                            accountRepository.describe(one).organisationId().equals(organisationId))
+                    .findFirst();
+            if (link.isEmpty()
+                    || linkedAccountFinder.mayBeOnePerson(second, link.get().createdBy())) {
+                return Optional.of(link.isEmpty() ? "password.link-none" : "password.link-same");
+            }
+            link.get().confirm();
+            String login = accountRepository.describe(link.get()).login();
+            databases.afterCommit(() -> log.record(
+                    new OrganisationId(organisationId), second, SecurityEvent.Kind.PASSWORD_LINK_CONFIRMED, login));
+            return Optional.empty();
+        });
+    }
+
+    private boolean leads() {
+        return databases.inControlTransaction(() -> accountRepository
+                .find(user.required().accountId())
+                .orElseThrow()
+                .leads());
+    }
+
+    /** The ids of the colleagues for whom the signed-in user could create a link now. */
+    @Allowed({Role.OPERATOR, Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK})
+    public Set<String> helpable() {
+        if (!leads()) {
+            return Set.of();
+        }
+        SignedIn admin = user.required();
+        return databases.inControlTransaction(() -> accountRepository.ofOrganisation(admin.organisation())).stream()
+                .filter(one -> !one.federated()
+                        && refusal(one.id(), one.roles(), one.disabled(), admin).isEmpty())
+                .map(Account::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** Key of a text that says why this user cannot create a link for the account; empty when it is possible. */
+    static Optional<String> refusal(String accountId, Set<Role> roles, boolean disabled, SignedIn helper) {
+        if (accountId.equals(helper.accountId())) {
+            return Optional.of("password.link-self"); // otherwise an open session would be enough to take it over
+        }
+        if (roles.contains(Role.OPERATOR)) {
+            return Optional.of("password.link-operator");
+        }
+        return disabled ? Optional.of("password.link-disabled") : Optional.empty();
+    }
+}

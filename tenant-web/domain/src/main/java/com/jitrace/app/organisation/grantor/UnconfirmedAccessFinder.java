@@ -1,0 +1,31 @@
+package com.jitrace.app.organisation.grantor;
+
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Finds the lasting access that has lost its grantor and waits for an administrator. */
+@ApplicationScoped
+public class UnconfirmedAccessFinder {
+    public record Lapse(String notification, String page, Grantor grantor) {}
+
+    private final Instance<LastingAccess> kinds;
+    private final GrantorQueries grantorQueries;
+
+    @Inject
+    UnconfirmedAccessFinder(@Any Instance<LastingAccess> kinds, GrantorQueries grantorQueries) {
+        this.kinds = kinds;
+        this.grantorQueries = grantorQueries;
+    }
+
+    public List<Lapse> of(OrganisationId organisation) {
+        return kinds.stream()
+                .flatMap(kind -> kind.grantors(organisation).stream()
+                        .filter(grantor -> !grantorQueries.holds(grantor))
+                        .map(grantor -> new Lapse(kind.notification(), kind.page(), grantor)))
+                .toList();
+    }
+}

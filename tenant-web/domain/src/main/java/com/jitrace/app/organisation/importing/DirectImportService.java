@@ -1,0 +1,129 @@
+package com.jitrace.app.organisation.importing;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.importing.RowChange.RowEffect;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.FieldFile;
+import com.jitrace.app.table.NamedChoices;
+import com.jitrace.app.table.SaveResult;
+import com.jitrace.app.table.Table;
+import com.jitrace.app.table.UnreadableTableException;
+import com.jitrace.chain.merkle.Hash;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks a program's file and records it in the same request, or only says what it would change. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class DirectImportService {
+
+    public record FileRequest(String kind, ImportOptions options, NamedChoices choices) {}
+
+    /** @param job that records the file; the outcome then counts what it is going to do */
+    public record Imported(FileCheck check, SaveResult outcome, Optional<String> job) {}
+
+    private final UnitOfWork unitOfWork;
+    private final ImporterRegistry importerRegistry;
+    private final ImportJob importJob;
+    private final ColumnMemory memory;
+    private final FileImportRepository fileImportRepository;
+
+    @Inject
+    DirectImportService(
+            UnitOfWork unitOfWork,
+            ImporterRegistry importerRegistry,
+            ImportJob importJob,
+            ColumnMemory memory,
+            FileImportRepository fileImportRepository) {
+        this.unitOfWork = unitOfWork;
+        this.importerRegistry = importerRegistry;
+        this.importJob = importJob;
+        this.memory = memory;
+        this.fileImportRepository = fileImportRepository;
+    }
+
+    public FileCheck dryRun(FileRequest request, byte[] bytes, FileCheck.Window window) {
+        try (TableSlot slot = TableSlot.forRequest()) {
+            return check(request, bytes, window, slot).check();
+        } catch (UnreadableTableException e) {
+            return unreadable(e);
+        }
+    }
+
+    /** @param rowsAtOnceMax for more rows a job is started */
+    public Imported take(FileRequest request, byte[] bytes, int rowsAtOnceMax) {
+        try (TableSlot slot = TableSlot.forRequest()) {
+            CheckedFile checked = check(request, bytes, FileCheck.Window.NONE, slot);
+            FileCheck check = checked.check();
+            if (!check.isGood()) {
+                return refused(check);
+            }
+            if (!request.choices().matched().isEmpty()) {
+                memory.remember(
+                        importerRegistry.of(request.kind()),
+                        request.options(),
+                        check.file().table(),
+                        check.file().choices().matches());
+            }
+            return check.rowsToRecord() > 0 && checked.needsJob(importerRegistry.of(request.kind()), rowsAtOnceMax)
+                    ? start(request, bytes, check)
+                    : new Imported(check, checked.writer().write(ImportRun.DIRECT), Optional.empty());
+        } catch (UnreadableTableException e) {
+            return refused(unreadable(e));
+        }
+    }
+
+    private CheckedFile check(FileRequest request, byte[] bytes, FileCheck.Window window, TableSlot slot)
+            throws UnreadableTableException {
+        Importer importer = importerRegistry.of(request.kind());
+        Table table = slot.admitting(importer.read(bytes, request.options()));
+        if (table.rows().isEmpty() && !importer.mayBeEmpty()) {
+            throw new UnreadableTableException("table.empty");
+        }
+        ColumnMemory.ChosenTable chosen = memory.forProgram(importer, request.options(), table, request.choices());
+        return CheckedFile.of(
+                importer,
+                chosen.table(),
+                chosen.choices(),
+                request.options(),
+                window,
+                Optional.empty(),
+                unitOfWork.now());
+    }
+
+    private Imported start(FileRequest request, byte[] bytes, FileCheck check) throws UnreadableTableException {
+        Table table = check.file().table();
+        String content = FileImportRepository.content(table);
+        String id = unitOfWork.newId();
+        String job = unitOfWork.inTransaction(() -> {
+            fileImportRepository.add(
+                    id,
+                    request.kind(),
+                    request.options(),
+                    Hash.over(bytes).hex(),
+                    content,
+                    unitOfWork.user().accountId(),
+                    unitOfWork.now());
+            fileImportRepository.choose(id, check.file().choices());
+            return importJob.start(fileImportRepository, id, check).file().job();
+        });
+        return new Imported(
+                check,
+                new SaveResult.Stored(
+                        List.of(job), check.count(RowEffect.ADD), check.count(RowEffect.CHANGE), List.of()),
+                Optional.of(job));
+    }
+
+    private static FileCheck unreadable(UnreadableTableException cause) {
+        FileCheck check = FileCheck.of(FieldFile.EMPTY, ImportOptions.NONE);
+        check.fault(cause.fault());
+        return check;
+    }
+
+    private static Imported refused(FileCheck check) {
+        return new Imported(check, new SaveResult.NotStored(check.faults()), Optional.empty());
+    }
+}

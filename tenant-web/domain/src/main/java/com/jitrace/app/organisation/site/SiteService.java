@@ -1,0 +1,121 @@
+package com.jitrace.app.organisation.site;
+
+import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.importing.ImportRun;
+import com.jitrace.app.organisation.partner.PartnerDirectory;
+import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.table.SaveResult;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Adds, changes and closes the signed-in organisation's sites, and those that a brand lists for its partners. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
+public class SiteService {
+
+    static final int SITES_MAX = 10_000;
+
+    private final UnitOfWork unitOfWork;
+    private final SiteQueries siteQueries;
+    private final PartnerLookup partnerLookup;
+    private final EventPublisher eventPublisher;
+    private final ConsoleZoneRepository consoleZoneRepository;
+    private final SiteRepository siteRepository;
+
+    @Inject
+    SiteService(
+            UnitOfWork unitOfWork,
+            SiteQueries siteQueries,
+            PartnerLookup partnerLookup,
+            EventPublisher eventPublisher,
+            ConsoleZoneRepository consoleZoneRepository,
+            SiteRepository siteRepository) {
+        this.unitOfWork = unitOfWork;
+        this.siteQueries = siteQueries;
+        this.partnerLookup = partnerLookup;
+        this.eventPublisher = eventPublisher;
+        this.consoleZoneRepository = consoleZoneRepository;
+        this.siteRepository = siteRepository;
+    }
+
+    /** By name. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.AUDITOR})
+    public List<Site> all() {
+        return siteQueries.all(unitOfWork.user().organisation());
+    }
+
+    /**
+     * Stores a site; one that was closed is open again.
+     *
+     * @param id of the site to change, or ""
+     */
+    public SaveResult save(String id, SiteForm form) {
+        return change(changes -> changes.addForm(id, form), ImportRun.DIRECT);
+    }
+
+    /** For trying changes without storing them. */
+    SiteChanges draft() {
+        PartnerDirectory known = partnerLookup.directory(unitOfWork.user().organisation());
+        return unitOfWork.inTransaction(() -> draft(known));
+    }
+
+    private SiteChanges draft(PartnerDirectory known) {
+        return new SiteChanges(siteRepository.editable(), known, unitOfWork::newId);
+    }
+
+    SaveResult change(Consumer<SiteChanges> forms, ImportRun run) {
+        PartnerDirectory known = partnerLookup.directory(unitOfWork.user().organisation());
+        return unitOfWork.inTransaction(() -> run.whole(() -> {
+            // two uploads of one file take turns, so that the second finds the sites of the first
+            consoleZoneRepository.lock();
+            SiteChanges changes = draft(known);
+            forms.accept(changes);
+            SaveResult outcome = changes.outcome();
+            if (outcome instanceof SaveResult.Stored && !changes.changed().isEmpty()) {
+                store(changes.changed());
+            }
+            return outcome;
+        }));
+    }
+
+    private void store(List<Site> changed) {
+        siteRepository.store(changed);
+        changed.stream()
+                .filter(site -> site.party().isEmpty())
+                .findFirst()
+                .ifPresent(own -> consoleZoneRepository.setIfUnset(TimeZones.of(own.region())));
+        eventPublisher.publish(new SitesChanged(unitOfWork.newId(), changed.size()));
+    }
+
+    /** Consumers no longer see it, and its staff can no longer sell there; false when the organisation does not keep such a site. */
+    public boolean close(String id) {
+        return unitOfWork.inTransaction(() -> {
+            if (siteRepository.findEditable(id).isEmpty()) {
+                return false;
+            }
+            siteRepository.close(id);
+            eventPublisher.publish(new SitesChanged(unitOfWork.newId(), 1));
+            return true;
+        });
+    }
+
+    /**
+     * Sets the time zone of the console, which is that of the first own site until then; false for an unknown one.
+     *
+     * @param zone like Asia/Shanghai
+     */
+    public boolean chooseZone(String zone) {
+        return ZoneId.getAvailableZoneIds().contains(zone)
+                && unitOfWork.inTransaction(() -> {
+                    consoleZoneRepository.store(zone);
+                    return true;
+                });
+    }
+}

@@ -1,0 +1,81 @@
+package com.jitrace.app.organisation.upkeep;
+
+import com.jitrace.app.organisation.background.BackgroundWork;
+import com.jitrace.app.organisation.background.NextTurn;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
+import com.jitrace.app.organisation.background.WorkTurn;
+import com.jitrace.app.organisation.tenancy.DatabaseUpgrader;
+import com.jitrace.app.organisation.tenancy.OrganisationActivity;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Wakes the chores of the organisations that are due, and sweeps the control database. */
+@ApplicationScoped
+public class DueOrganisationWorker implements BackgroundWork {
+    /** Those that were woken and have not been looked at yet. */
+    private final Map<OrganisationId, OrganisationActivity.Mark> woken = new ConcurrentHashMap<>();
+
+    private volatile boolean resumed;
+
+    private final OrganisationActivity activity;
+    private final ControlDatabaseSweeper controlDatabaseSweeper;
+    private final WorkRunner runner;
+    private final DatabaseUpgrader databaseUpgrader;
+
+    @Inject
+    DueOrganisationWorker(
+            OrganisationActivity activity,
+            ControlDatabaseSweeper controlDatabaseSweeper,
+            WorkRunner runner,
+            DatabaseUpgrader databaseUpgrader) {
+        this.databaseUpgrader = databaseUpgrader;
+        this.activity = activity;
+        this.controlDatabaseSweeper = controlDatabaseSweeper;
+        this.runner = runner;
+    }
+
+    @Override
+    public WorkKind kind() {
+        return WorkKind.SCHEDULE;
+    }
+
+    @Override
+    public NextTurn takeTurn(WorkTurn turn) {
+        if (!resumed) {
+            activity.resumeAfterStart();
+            resumed = true;
+        }
+        databaseUpgrader.announceIfOlder();
+        wakeSome();
+        controlDatabaseSweeper.sweepIfDue();
+        return NextTurn.WHEN_WOKEN;
+    }
+
+    /** Returns those that it woke. It passes over those that still wait, so that one brand's many partners do not hide the others. */
+    public List<OrganisationId> wakeSome() {
+        List<OrganisationActivity.Mark> due = activity.due(Set.copyOf(woken.keySet()));
+        for (OrganisationActivity.Mark mark : due) {
+            woken.put(mark.organisation(), mark);
+            runner.wake(WorkKind.CHORES, mark.organisation());
+        }
+        return due.stream().map(OrganisationActivity.Mark::organisation).toList();
+    }
+
+    Optional<OrganisationActivity.Mark> markOf(OrganisationId organisation) {
+        return Optional.ofNullable(woken.get(organisation));
+    }
+
+    void looked(OrganisationActivity.Mark mark) {
+        woken.remove(mark.organisation());
+        if (woken.isEmpty()) {
+            runner.wake(kind(), WorkRunner.INSTALLATION);
+        }
+    }
+}

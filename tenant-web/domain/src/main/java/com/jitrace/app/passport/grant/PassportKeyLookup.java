@@ -1,0 +1,63 @@
+package com.jitrace.app.passport.grant;
+
+import com.jitrace.app.organisation.credential.SecretTokens;
+import com.jitrace.app.organisation.grantor.Grantor;
+import com.jitrace.app.organisation.grantor.GrantorQueries;
+import com.jitrace.app.organisation.grantor.LastingAccess;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.passport.subject.PassportSubject;
+import com.jitrace.app.passport.version.PassportAudience;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds what an access key opens. Call it outside transactions. */
+@ApplicationScoped
+public class PassportKeyLookup implements LastingAccess {
+    private final Databases databases;
+    private final GrantorQueries grantorQueries;
+    private final Clock clock;
+    private final PassportGrantRepository passportGrantRepository;
+
+    @Inject
+    PassportKeyLookup(
+            Databases databases,
+            GrantorQueries grantorQueries,
+            Clock clock,
+            PassportGrantRepository passportGrantRepository) {
+        this.databases = databases;
+        this.grantorQueries = grantorQueries;
+        this.clock = clock;
+        this.passportGrantRepository = passportGrantRepository;
+    }
+
+    /** Empty unless the key's grant is in force, covers the subject, and its grantor holds. */
+    public Optional<PassportAudience> audience(String key, PassportSubject subject) {
+
+        return databases
+                .readOnly(
+                        subject.brand(),
+                        () -> passportGrantRepository.findByToken(
+                                SecretTokens.sha256(key.strip()), subject.keys(), clock.instant()))
+                .filter(grant -> grantorQueries.holds(grant.getGrantor()))
+                .map(PassportGrant::getAudience);
+    }
+
+    @Override
+    public String notification() {
+        return "security.grants-unconfirmed";
+    }
+
+    @Override
+    public String page() {
+        return "/console/passportkeys.xhtml";
+    }
+
+    @Override
+    public List<Grantor> grantors(OrganisationId organisation) {
+        return databases.readOnly(organisation, () -> passportGrantRepository.grantors(clock.instant()));
+    }
+}

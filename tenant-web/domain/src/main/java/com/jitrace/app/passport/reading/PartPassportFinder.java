@@ -1,0 +1,86 @@
+package com.jitrace.app.passport.reading;
+
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.CodeRevealService;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.passport.subject.ProductIdentifier;
+import com.jitrace.app.supply.assembly.ShownPartQueries;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the passports of the parts that a brand shows on an item's page. Call it outside a transaction. */
+@ApplicationScoped
+public class PartPassportFinder {
+    /** Of each part number. */
+    private static final int PARTS_MAX = 4;
+
+    private final Databases databases;
+    private final CodeRevealService codeRevealService;
+    private final CodeLookup codeLookup;
+    private final ProductCatalogue productCatalogue;
+    private final PublicPassportService publicPassportService;
+    private final ShownPartQueries shownPartQueries;
+
+    @Inject
+    PartPassportFinder(
+            Databases databases,
+            CodeRevealService codeRevealService,
+            CodeLookup codeLookup,
+            ProductCatalogue productCatalogue,
+            PublicPassportService publicPassportService,
+            ShownPartQueries shownPartQueries) {
+        this.databases = databases;
+        this.codeRevealService = codeRevealService;
+        this.codeLookup = codeLookup;
+        this.productCatalogue = productCatalogue;
+        this.publicPassportService = publicPassportService;
+        this.shownPartQueries = shownPartQueries;
+    }
+
+    /** The paths of their pages, by the name of the part number. */
+    public Map<String, List<String>> of(IssuedItem item) {
+        Map<String, List<String>> pages = new HashMap<>();
+        databases
+                .readOnly(
+                        item.brand(),
+                        () -> shownPartQueries.withCodes(item.productId(), item.ref(), item.index(), PARTS_MAX))
+                .forEach(name -> codeRevealService
+                        .item(item.brand(), name.batch(), name.index())
+                        .ifPresent(part -> pageOf(part)
+                                .ifPresent(page -> pages.merge(
+                                        productCatalogue
+                                                .find(item.brand(), part.productId())
+                                                .orElseThrow()
+                                                .name(),
+                                        List.of(page),
+                                        (known, next) -> Stream.concat(known.stream(), next.stream())
+                                                .distinct()
+                                                .toList()))));
+        return pages;
+    }
+
+    /** A link has no code but the one on the part's label, so a part with another serial leads to its model. */
+    private Optional<String> pageOf(IssuedItem part) {
+        Optional<PrintedSerial> serial = databases.readOnly(part.brand(), () -> codeLookup.serial(part));
+        if (serial.isEmpty()) {
+            return publicPassportService.pageOf(part);
+        }
+        return Code.read(serial.get().text())
+                .flatMap(codeLookup::locate)
+                .flatMap(publicPassportService::pageOf)
+                .or(() -> Stream.of(serial.get().gtin(), part.gtin().value())
+                        .filter(gtin -> publicPassportService.read(gtin, PublicPassportService.NEWEST, "")
+                                instanceof PassportReading.Shown)
+                        .findFirst()
+                        .map(gtin -> new ProductIdentifier(gtin, "", "").page()));
+    }
+}

@@ -1,0 +1,58 @@
+package com.jitrace.app.passport.reading;
+
+import com.jitrace.app.extension.InstalledPacks;
+import com.jitrace.app.goods.translation.BrandPhraseRepository;
+import com.jitrace.app.passport.version.Passport;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.PhraseBook;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/** Finds a passport's words for its reader. A version stores its labels in the console's languages and each value once, so that its hash needs no others. */
+@ApplicationScoped
+public class PassportTranslator {
+    /**
+     * @param labels the installed pack's texts, by their English wording; a label that the pack has changed since stays as it was stored
+     * @param values the brand's translations
+     */
+    public record PassportWords(Map<String, String> labels, PhraseBook values) {
+        public String label(String stored) {
+            return labels.getOrDefault(stored, stored);
+        }
+    }
+
+    private final InstalledPacks packs;
+    private final BrandPhraseRepository brandPhraseRepository;
+
+    @Inject
+    PassportTranslator(InstalledPacks packs, BrandPhraseRepository brandPhraseRepository) {
+        this.packs = packs;
+        this.brandPhraseRepository = brandPhraseRepository;
+    }
+
+    public PassportWords of(Passport passport, Language language) {
+        Map<String, String> labels = new HashMap<>();
+        packs.find(passport.newest().schema().pack())
+                .filter(pack -> !Language.CONSOLE.contains(language))
+                .ifPresent(pack -> {
+                    Map<String, String> english = new HashMap<>(Map.of("value.yes", "Yes", "value.no", "No"));
+                    english.putAll(pack.texts(Locale.ENGLISH).all());
+                    pack.texts(language.locale()).all().forEach((key, text) -> {
+                        String original = english.getOrDefault(key, text);
+                        if (!original.equals(text)) {
+                            labels.put(original, text);
+                        }
+                    });
+                });
+        return new PassportWords(
+                labels,
+                brandPhraseRepository.of(
+                        passport.subject().brand(),
+                        passport.values().stream()
+                                .map(Passport.FieldValue::value)
+                                .toList()));
+    }
+}

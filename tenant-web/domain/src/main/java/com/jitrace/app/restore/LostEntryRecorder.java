@@ -1,0 +1,101 @@
+package com.jitrace.app.restore;
+
+import com.jitrace.app.consumer.availability.RestoreGap;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.supply.recall.LostRecallRestorer;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.AuthorisationQueries;
+import com.jitrace.chain.entry.Cancel;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Issue;
+import com.jitrace.chain.entry.OwnersWord;
+import com.jitrace.chain.entry.Recall;
+import com.jitrace.chain.entry.Recalling;
+import com.jitrace.chain.entry.Revoke;
+import com.jitrace.chain.entry.Scope;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Lists a newer chain's entries for an organisation, and records lost recalls and revocations again, because their loss does harm. */
+@ApplicationScoped
+class LostEntryRecorder {
+    private final Outbox outbox;
+    private final LostRecallRestorer lostRecallRestorer;
+    private final PartnershipRepository partnershipRepository;
+    private final RestoreRepository restoreRepository;
+    private final AuthorisationQueries authorisationQueries;
+
+    @Inject
+    LostEntryRecorder(
+            Outbox outbox,
+            LostRecallRestorer lostRecallRestorer,
+            PartnershipRepository partnershipRepository,
+            RestoreRepository restoreRepository,
+            AuthorisationQueries authorisationQueries) {
+        this.authorisationQueries = authorisationQueries;
+        this.outbox = outbox;
+        this.lostRecallRestorer = lostRecallRestorer;
+        this.partnershipRepository = partnershipRepository;
+        this.restoreRepository = restoreRepository;
+    }
+
+    /** @param owners the organisation of each party whose entries this one may see */
+    void takeIn(OrganisationId organisation, PendingRestore restore, Map<String, String> owners, RestoreGap gap) {
+        List<LostEntry> entries = restore.entries().stream()
+                .filter(entry -> owners.containsKey(entry.author()))
+                .toList();
+        List<List<Object>> rows = new ArrayList<>();
+        for (LostEntry entry : entries) {
+            List<LostEntry> later = entries.subList(rows.size() + 1, entries.size());
+            long submission = entry.statement()
+                    .filter(any -> restore.adopted().isEmpty())
+                    .filter(any -> organisation.value().equals(owners.get(entry.author())))
+                    .flatMap(lost -> toRepeat(lost, later))
+                    .map(again -> outbox.addAgain(organisation, entry.author(), again))
+                    .orElse(0L);
+            rows.add(List.of(
+                    restore.restoredAt(),
+                    entry.time(),
+                    entry.type(),
+                    entry.count(),
+                    entry.statement()
+                            .map(lost -> subject(lost))
+                            .orElseGet(() -> partnershipRepository.partnerName(entry.author())),
+                    entry.statement()
+                            .map(lost -> lost instanceof Revoke revoke ? revoke.auth() : "")
+                            .orElse(""),
+                    submission,
+                    restore.adopted().isPresent() && !entry.lacksDataIn(gap)));
+        }
+        restoreRepository.insertLostRecords(rows);
+    }
+
+    private Optional<Statement> toRepeat(Statement lost, List<LostEntry> later) {
+        if (lost instanceof Recall recall && later.stream().noneMatch(entry -> entry.lifts(recall))) {
+            return Optional.of(lostRecallRestorer.withText(recall));
+        }
+        return Optional.of(lost).filter(Revoke.class::isInstance);
+    }
+
+    private String subject(Statement lost) {
+        return switch (lost) {
+            case Recalling recalling -> lostRecallRestorer.subject(recalling.scope());
+            case Revoke revoke ->
+                authorisationQueries
+                        .holderOf(revoke.auth())
+                        .map(partnershipRepository::partnerName)
+                        .orElse("");
+            case Issue issue ->
+                issue.batch() + " · " + lostRecallRestorer.subject(new Scope.OfProduct(issue.product()));
+            case Cancel cancel -> lostRecallRestorer.subject(new Scope.OfItems(((Goods.Loose) cancel.goods()).items()));
+            case OwnersWord word -> word.item().toString();
+            default -> "";
+        };
+    }
+}

@@ -1,0 +1,151 @@
+package com.jitrace.app.restore;
+
+import com.jitrace.app.consumer.availability.RestoreGap;
+import com.jitrace.app.consumer.availability.RestoreGapRepository;
+import com.jitrace.app.consumer.campaign.VoucherService;
+import com.jitrace.app.leaving.OrganisationEndService;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.OrganisationRepository;
+import com.jitrace.app.organisation.tenancy.StartRefusedException;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+
+/** Does what a restore left to the first start, before any request is served. After a crash the next start repeats it. */
+@ApplicationScoped
+public class RestoreFinisher {
+    private static final Logger LOG = Logger.getLogger(RestoreFinisher.class.getName());
+    private final Databases databases;
+    private final AccountService accountService;
+    private final RestoreNumberSkipper restoreNumberSkipper;
+    private final RestoreRecorder restoreRecorder;
+    private final Clock clock;
+    private final VoucherService vouchers;
+    private final LaterBlockReplayer laterBlockReplayer;
+    private final RestoreGapRepository restoreGapRepository;
+    private final RestoredLinkCloser restoredLinkCloser;
+    private final SuspendedAccessRepository suspendedAccessRepository;
+    private final RestoreRepository restoreRepository;
+    private final OrganisationRepository organisationRepository;
+
+    @Inject
+    RestoreFinisher(
+            Databases databases,
+            AccountService accountService,
+            RestoreNumberSkipper restoreNumberSkipper,
+            RestoreRecorder restoreRecorder,
+            Clock clock,
+            VoucherService vouchers,
+            LaterBlockReplayer laterBlockReplayer,
+            RestoreGapRepository restoreGapRepository,
+            RestoredLinkCloser restoredLinkCloser,
+            SuspendedAccessRepository suspendedAccessRepository,
+            RestoreRepository restoreRepository,
+            OrganisationRepository organisationRepository) {
+        this.organisationRepository = organisationRepository;
+        this.laterBlockReplayer = laterBlockReplayer;
+        this.vouchers = vouchers;
+        this.databases = databases;
+        this.accountService = accountService;
+        this.restoreNumberSkipper = restoreNumberSkipper;
+        this.restoreRecorder = restoreRecorder;
+        this.clock = clock;
+        this.restoreGapRepository = restoreGapRepository;
+        this.restoredLinkCloser = restoredLinkCloser;
+        this.suspendedAccessRepository = suspendedAccessRepository;
+        this.restoreRepository = restoreRepository;
+    }
+
+    /** Throws {@link StartRefusedException} if an organisation's database fails, because its revoked access would work again. */
+    public void finish() {
+        finish(databases.readOnlyControl(organisationRepository::ids));
+    }
+
+    void finish(List<OrganisationId> organisations) {
+        databases.inControlTransaction(restoreRepository::findPending).ifPresent(restore -> {
+            restore.adopted().ifPresent(laterBlockReplayer::awaitChain);
+            forEach(organisations, organisation -> {
+                restoreNumberSkipper.skip(organisation, restore.restoredAt());
+                restore.adopted().ifPresent(blocks -> laterBlockReplayer.project(organisation));
+            });
+            RestoreGap gap = new RestoreGap(
+                    restore.backupAt(),
+                    restore.restoredAt(),
+                    restore.losesEntries(),
+                    restore.adopted().map(laterBlockReplayer::recover).orElse(Set.of()));
+            forEach(organisations, organisation -> {
+                inControlDatabase(restore, organisation);
+                inOwnDatabase(restore, organisation, gap);
+            });
+            databases.inControlTransaction(() -> {
+                if (restore.mayLoseChanges()) {
+                    restoreGapRepository.store(gap);
+                }
+                restoreRepository.finishPending(restore);
+                return true;
+            });
+        });
+    }
+
+    private static void forEach(List<OrganisationId> organisations, Consumer<OrganisationId> step) {
+        for (int i = 0; i < organisations.size(); i++) {
+            LOG.info("finishing the restore: organisation " + (i + 1) + " of " + organisations.size());
+            runOrRefuse(step, organisations.get(i));
+        }
+    }
+
+    private static void runOrRefuse(Consumer<OrganisationId> step, OrganisationId organisation) {
+        try {
+            step.accept(organisation);
+        } catch (RuntimeException e) {
+            LOG.log(Level.SEVERE, "the restore could not be finished", e);
+            throw new StartRefusedException("The restore cannot be finished for organisation " + organisation
+                    + ", and log/micro.log says why: start again when all database servers work");
+        }
+    }
+
+    private void inControlDatabase(PendingRestore restore, OrganisationId organisation) {
+        List<String> administrators = accountService.administrators(organisation);
+        long now = clock.millis();
+        databases.inControlTransaction(() -> {
+            if (restoreRepository.lockPending()) {
+                restoredLinkCloser.inControlDatabase(organisation, now);
+                suspended(restore)
+                        .filter(AccessKind::isInControlDatabase)
+                        .forEach(kind -> suspendedAccessRepository.suspend(kind, organisation, administrators, now));
+                // an announced end cannot be undone, and may have been withdrawn after the backup
+                organisationRepository.postponeEnd(organisation, now + OrganisationEndService.NOTICE.toMillis());
+            }
+            return true;
+        });
+    }
+
+    private void inOwnDatabase(PendingRestore restore, OrganisationId organisation, RestoreGap gap) {
+        Map<String, String> owners =
+                databases.readOnlyControl(() -> organisationRepository.organisationsByParty(organisation));
+        long now = clock.millis();
+        databases.inTransaction(organisation, () -> {
+            if (restoreRecorder.record(organisation, restore, owners, gap)) {
+                restoredLinkCloser.inOwnDatabase(now);
+                vouchers.discardUnused(now);
+                suspended(restore)
+                        .filter(kind -> !kind.isInControlDatabase())
+                        .forEach(kind -> suspendedAccessRepository.suspend(kind, organisation, List.of(), now));
+            }
+            return true;
+        });
+    }
+
+    private static Stream<AccessKind> suspended(PendingRestore restore) {
+        return restore.suspends() ? Stream.of(AccessKind.values()) : Stream.empty();
+    }
+}

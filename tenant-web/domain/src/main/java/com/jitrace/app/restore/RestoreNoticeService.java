@@ -1,0 +1,41 @@
+package com.jitrace.app.restore;
+
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.List;
+
+/** Tells people that the installation was restored. */
+@ApplicationScoped
+public class RestoreNoticeService {
+    static final Duration ANNOUNCED_FOR = Duration.ofDays(7);
+
+    /**
+     * Times are milliseconds since 1970.
+     *
+     * @param compared whether a newer chain was read
+     * @param adopted whether its blocks were taken over
+     */
+    public record Restore(long restoredAt, long backupAt, boolean compared, boolean adopted, boolean reviewed) {}
+
+    private final UnitOfWork unitOfWork;
+    private final RestoreRepository restoreRepository;
+
+    @Inject
+    RestoreNoticeService(UnitOfWork unitOfWork, RestoreRepository restoreRepository) {
+        this.unitOfWork = unitOfWork;
+        this.restoreRepository = restoreRepository;
+    }
+
+    /** Those that the user's organisation has not reviewed, newest first; without any, the last one. */
+    public List<Restore> current() {
+        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> restoreRepository.currentRestores());
+    }
+
+    /** For visitors, because a suspended person gets the same answer as a wrong password. */
+    public boolean wasRecent() {
+        return unitOfWork.inControlDatabase(
+                () -> restoreRepository.wasRestoredSince(unitOfWork.now() - ANNOUNCED_FOR.toMillis()));
+    }
+}

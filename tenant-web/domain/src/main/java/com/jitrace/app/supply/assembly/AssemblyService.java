@@ -1,0 +1,326 @@
+package com.jitrace.app.supply.assembly;
+
+import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.hold.BlockedPartFinder;
+import com.jitrace.app.supply.hold.PartHoldRepository;
+import com.jitrace.app.supply.part.TracingMode;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.text.BilingualText;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.spi.Finding;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Builds parts into items, takes them out, counts them into stock and scraps them. Parts that do not fit the bill of material or that this
+ * organisation does not hold are refused before anything is sent; the validators check again.
+ */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK})
+public class AssemblyService {
+    /** Most codes in one assembly. */
+    public static final int CODES_MAX = 10_000;
+
+    /** Most lots in one assembly. */
+    public static final int LOTS_MAX = 500;
+
+    /**
+     * The scanned codes.
+     *
+     * @param item code of the item that is built
+     * @param parts codes of the parts
+     * @param counted pieces without codes, by the label or the id of their lot
+     */
+    public record Scanned(String item, List<String> parts, List<AssemblyRecorder.Amount> counted) {
+        public Scanned {
+            parts = parts.stream().filter(code -> !code.isBlank()).toList();
+            counted = List.copyOf(counted);
+        }
+
+        private boolean tooMuch() {
+            return parts.size() > CODES_MAX || counted.size() > LOTS_MAX;
+        }
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final BenchReader reader;
+    private final LotPicker picker;
+    private final BenchMovementRecorder benchMovementRecorder;
+    private final CountedStockValidator countedStockValidator;
+    private final ReadModelQueries readModelQueries;
+    private final BenchStepRepository benchStepRepository;
+    private final BillOfMaterialRepository billOfMaterialRepository;
+    private final BlockedPartFinder.Factory blockedPartsFactory;
+    private final PartHoldRepository partHoldRepository;
+    private final PartQueries partQueries;
+
+    @Inject
+    AssemblyService(
+            UnitOfWork unitOfWork,
+            BenchReader reader,
+            LotPicker picker,
+            BenchMovementRecorder benchMovementRecorder,
+            CountedStockValidator countedStockValidator,
+            ReadModelQueries readModelQueries,
+            BenchStepRepository benchStepRepository,
+            BillOfMaterialRepository billOfMaterialRepository,
+            BlockedPartFinder.Factory blockedPartsFactory,
+            PartHoldRepository partHoldRepository,
+            PartQueries partQueries) {
+        this.readModelQueries = readModelQueries;
+        this.unitOfWork = unitOfWork;
+        this.reader = reader;
+        this.picker = picker;
+        this.benchMovementRecorder = benchMovementRecorder;
+        this.countedStockValidator = countedStockValidator;
+        this.benchStepRepository = benchStepRepository;
+        this.billOfMaterialRepository = billOfMaterialRepository;
+        this.blockedPartsFactory = blockedPartsFactory;
+        this.partHoldRepository = partHoldRepository;
+        this.partQueries = partQueries;
+    }
+
+    /** Compares the scanned parts with the bill of material; writes nothing. */
+    public AsBuilt compare(Scanned scanned, boolean whole) {
+        if (scanned.tooMuch()) {
+            return new AsBuilt(List.of(), List.of(new Refusal("", "capture.too-many-items")));
+        }
+        LotPicker.Picked picked = picked(scanned, own -> picker.fromStock(own, scanned));
+        return compare(look(picked), picked, whole, Optional.empty());
+    }
+
+    private LotPicker.Picked picked(Scanned scanned, Function<Set<String>, LotPicker.Picked> pick) {
+        if (scanned.counted().isEmpty()) {
+            return new LotPicker.Picked(scanned, List.of(), Set.of(), List.of());
+        }
+        Set<String> own = picker.ownParties(unitOfWork.user().organisation());
+        return unitOfWork.inTransaction(() -> pick.apply(own));
+    }
+
+    private AssemblySnapshot look(LotPicker.Picked picked) {
+        return reader.look(
+                picked.scanned().item(),
+                picked.scanned().parts(),
+                picked.scanned().counted(),
+                picked.pieces());
+    }
+
+    private AsBuilt compare(
+            AssemblySnapshot bench, LotPicker.Picked picked, boolean whole, Optional<PlaceInput> where) {
+        return bench.item()
+                .filter(item -> (item.held() && !item.state().status().equals(ItemState.SOLD))
+                        || item.brand().equals(unitOfWork.user().organisation()))
+                .map(item -> {
+                    Bill bill = bill(item);
+                    List<Refusal> byCode = bill.lines().stream()
+                            .filter(line -> line.tracing() == TracingMode.PIECE
+                                    && picked.products().contains(line.part()))
+                            .map(line -> new Refusal(line.part(), "assembly.not-counted"))
+                            .toList();
+                    AsBuilt built = withHistory(
+                                    AsBuilt.of(bill.withCodesFor(picked.products()), bench, whole), bench, item, where)
+                            .and(byCode)
+                            .and(picked.refusals())
+                            .and(
+                                    item.brand().equals(unitOfWork.user().organisation())
+                                            ? List.of()
+                                            : heldByBuilder(bench));
+                    return isMadeNow(item)
+                            ? built.without("assembly.item-not-commissioned")
+                            : built.without(AsBuilt.SOLD);
+                })
+                .orElseGet(() -> AsBuilt.withoutBill(bench));
+    }
+
+    private AsBuilt withHistory(
+            AsBuilt built, AssemblySnapshot bench, AssemblySnapshot.Piece item, Optional<PlaceInput> where) {
+        String region = where.map(PlaceInput::region).orElse("");
+        return unitOfWork.inDatabaseOf(
+                item.brand(),
+                () -> built.and(new PartRefusals(blockedPartsFactory.create(readModelQueries), unitOfWork.now(), region)
+                                .of(bench))
+                        .withUsed(new PartHistory(partQueries, bench).used()));
+    }
+
+    /** A brand's own item is recorded as made with its first parts. */
+    private boolean isMadeNow(AssemblySnapshot.Piece item) {
+        return item.state().status().equals(ItemState.ISSUED)
+                && item.brand().equals(unitOfWork.user().organisation());
+    }
+
+    /** Parts and lots that a contract manufacturer holds back itself; its brand does not know of them. */
+    private List<Refusal> heldByBuilder(AssemblySnapshot bench) {
+        return unitOfWork.inTransaction(() -> {
+            List<Refusal> held = new ArrayList<>();
+            bench.parts().stream()
+                    .filter(part -> !partHoldRepository
+                            .on(part.state().lot(), part.ref(), part.index(), part.index())
+                            .isEmpty())
+                    .forEach(part -> held.add(new Refusal(part.code(), "assembly.on-hold")));
+            bench.counted().stream()
+                    .filter(some -> !partHoldRepository.on(some.lot(), "", 0, 0).isEmpty())
+                    .forEach(some -> held.add(new Refusal(some.lot(), "assembly.on-hold")));
+            return held;
+        });
+    }
+
+    /** The bill comes from the brand's database, also when another organisation builds the product. */
+    private Bill bill(AssemblySnapshot.Piece item) {
+        return unitOfWork
+                .inDatabaseOf(item.brand(), () -> billOfMaterialRepository.of(item.productId()))
+                .orElse(new Bill(item.productId(), 0, List.of()));
+    }
+
+    /**
+     * Builds the parts in.
+     *
+     * @param whole whether the item must then be complete; otherwise more parts can follow later
+     */
+    public RecordingResult assemble(Scanned scanned, boolean whole, Optional<PlaceInput> where) {
+        if (scanned.tooMuch()) {
+            return refused(new Refusal("", "capture.too-many-items"));
+        }
+        LotPicker.Picked picked = picked(scanned, own -> picker.fromStock(own, scanned));
+        AssemblySnapshot bench = look(picked);
+        AsBuilt built = compare(bench, picked, whole, where);
+        RecordingResult recorded = built.refusals().isEmpty() && bench.item().isPresent()
+                ? benchMovementRecorder.build(
+                        Act.ASSEMBLE,
+                        work(
+                                bench,
+                                step(
+                                        BenchStep.Kind.MADE,
+                                        "",
+                                        bench.item().filter(this::isMadeNow).stream()
+                                                .toList())),
+                        where)
+                : new RecordingResult.NotRecorded(built.refusals());
+        return recorded instanceof RecordingResult.Waiting waiting
+                ? waiting.with(Stream.concat(
+                                waiting.findings().stream(),
+                                built.used().stream()
+                                        .map(part -> new PackFinding(
+                                                "",
+                                                Finding.Severity.WARN,
+                                                "assembly.used",
+                                                BilingualText.of("assembly.used", part))))
+                        .toList())
+                : recorded;
+    }
+
+    /** Takes parts out, for rework or for use elsewhere. The validators check that each part is in the item. */
+    public RecordingResult takeOut(Scanned scanned, Optional<PlaceInput> where) {
+        if (scanned.tooMuch()) {
+            return refused(new Refusal("", "capture.too-many-items"));
+        }
+        AssemblySnapshot alone = reader.look(scanned.item(), List.of(), List.of());
+        if (alone.item().isEmpty()) {
+            return new RecordingResult.NotRecorded(alone.refusals());
+        }
+        LotPicker.Picked picked =
+                picked(scanned, own -> picker.fromItem(scanned, alone.item().get()));
+        AssemblySnapshot bench = look(picked);
+        List<Refusal> refusals = new ArrayList<>(bench.refusals());
+        refusals.addAll(picked.refusals());
+        bench.counted().stream()
+                .filter(some -> some.quantity() == 0)
+                .forEach(some -> refusals.add(new Refusal(some.lot(), CountedLotReader.UNREADABLE)));
+        bench.item().flatMap(this::againstRework).ifPresent(refusals::add);
+        bench.parts().stream()
+                .filter(part -> part.state().status().equals(ItemState.RELEASED) && part.held())
+                .forEach(part -> refusals.add(new Refusal(part.code(), "assembly.not-inside")));
+        if (bench.parts().isEmpty() && bench.counted().isEmpty() && refusals.isEmpty()) {
+            refusals.add(new Refusal("", "assembly.no-parts"));
+        }
+        return refusals.isEmpty() && bench.item().isPresent()
+                ? benchMovementRecorder.build(
+                        Act.DISASSEMBLE,
+                        work(
+                                bench,
+                                step(
+                                        BenchStep.Kind.REWORKED,
+                                        "",
+                                        bench.item().stream().toList())),
+                        where)
+                : new RecordingResult.NotRecorded(refusals);
+    }
+
+    private Optional<Refusal> againstRework(AssemblySnapshot.Piece item) {
+        boolean sold = item.state().status().equals(ItemState.SOLD);
+        boolean possible = sold
+                ? item.brand().equals(unitOfWork.user().organisation())
+                : item.held() && item.state().status().equals(ItemState.RELEASED);
+        return possible
+                ? Optional.empty()
+                : Optional.of(new Refusal(item.code(), sold ? AsBuilt.SOLD : "assembly.item-not-here"));
+    }
+
+    private Runnable step(BenchStep.Kind kind, String words, List<AssemblySnapshot.Piece> items) {
+        BenchStep step = new BenchStep(kind, words.strip(), unitOfWork.user().displayName(), unitOfWork.now());
+        return () -> items.forEach(item -> benchStepRepository.insert(step, item));
+    }
+
+    private static AssemblyRecorder.Work work(AssemblySnapshot bench, Runnable alongside) {
+        List<AssemblyRecorder.Amount> counted = bench.counted().stream()
+                .map(some -> new AssemblyRecorder.Amount(some.lot(), some.quantity()))
+                .toList();
+        return new AssemblyRecorder.Work(bench.item().orElseThrow(), bench.parts(), counted, alongside);
+    }
+
+    /** Records that items were scrapped, with a reason of up to 300 characters; this is final. */
+    public RecordingResult scrap(List<String> codes, String reason, Optional<PlaceInput> where) {
+        if (reason.length() > BenchStep.WORDS_CHARACTERS_MAX) {
+            return refused(new Refusal("", "receiving.words"));
+        }
+        List<AssemblySnapshot.Piece> items = reason.isBlank() || codes.size() > CODES_MAX
+                ? List.of()
+                : reader.look("", codes, List.of()).parts();
+        return benchMovementRecorder.scrap(
+                new Selection.Codes(codes), where, step(BenchStep.Kind.SCRAPPED, reason, items));
+    }
+
+    /** Records counted pieces of a lot of an own product, named by its printed label: they come into stock, go out, or are handed over. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+    public RecordingResult count(String product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
+        return countedStockValidator.ofOwnLot(product, label, flow, where);
+    }
+
+    /** The same for a lot of a brand for which this organisation works, by its id on the chain. */
+    public RecordingResult count(
+            OrganisationId brand, String lot, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
+        return countedStockValidator.ofLot(brand, lot, flow, where);
+    }
+
+    /** Counted pieces that this organisation holds. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
+    public List<CountedLotReader.Balance> stock() {
+        return reader.balances();
+    }
+
+    /** What people call the lot or part number that a refusal names by its id. */
+    public String name(String subject) {
+        return reader.name(subject);
+    }
+
+    private static RecordingResult refused(Refusal refusal) {
+        return new RecordingResult.NotRecorded(List.of(refusal));
+    }
+}

@@ -1,0 +1,104 @@
+package com.jitrace.app.supply.assembly;
+
+import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.outcome.BlockReason;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.AssemblySnapshot;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Records the final check of built items, after which they may leave, and reads what was done with an item. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+public class FinalCheckService {
+    private final Databases databases;
+    private final BenchReader reader;
+    private final UnfinishedItems unfinished;
+    private final BenchMovementRecorder benchMovementRecorder;
+    private final CurrentUser user;
+    private final Clock clock;
+    private final BenchStepRepository benchStepRepository;
+
+    @Inject
+    FinalCheckService(
+            Databases databases,
+            BenchReader reader,
+            UnfinishedItems unfinished,
+            BenchMovementRecorder benchMovementRecorder,
+            CurrentUser user,
+            Clock clock,
+            BenchStepRepository benchStepRepository) {
+        this.databases = databases;
+        this.reader = reader;
+        this.unfinished = unfinished;
+        this.benchMovementRecorder = benchMovementRecorder;
+        this.user = user;
+        this.clock = clock;
+        this.benchStepRepository = benchStepRepository;
+    }
+
+    /** Releases all these items or none; they are released if the result has no refusal. */
+    public MovementRuling release(List<String> codes, String words) {
+        if (codes.isEmpty() || codes.size() > AssemblyService.CODES_MAX) {
+            return MovementRuling.of(List.of(new Refusal("", "assembly.check-items")));
+        }
+        if (words.length() > BenchStep.WORDS_CHARACTERS_MAX) {
+            return MovementRuling.of(List.of(new Refusal("", "receiving.words")));
+        }
+        SignedIn who = user.required();
+        AssemblySnapshot bench = reader.look(codes.getFirst(), codes, List.of());
+        MovementRuling ofRules = benchMovementRecorder.judgeRelease(codes);
+        return databases.inTransaction(who.organisation(), () -> {
+            List<Refusal> refusals = Stream.concat(
+                            bench.refusals().stream().distinct(),
+                            bench.parts().stream()
+                                    .flatMap(item -> fault(item).map(code -> new Refusal(item.code(), code)).stream()))
+                    .toList();
+            if (refusals.isEmpty() && ofRules.refusals().isEmpty()) {
+                bench.parts()
+                        .forEach(item -> benchStepRepository.insert(
+                                new BenchStep(BenchStep.Kind.CHECKED, words.strip(), who.displayName(), clock.millis()),
+                                item));
+            }
+            return refusals.isEmpty() ? ofRules : MovementRuling.of(refusals);
+        });
+    }
+
+    private Optional<String> fault(AssemblySnapshot.Piece item) {
+        if (item.state().status().equals(ItemState.ISSUED)) {
+            return Optional.of("assembly.check-not-built");
+        }
+        if (!item.held() || !item.state().status().equals(ItemState.RELEASED)) {
+            return Optional.of("assembly.item-not-here");
+        }
+        BlockReason obstacle = unfinished
+                .among(Act.SELL, item.ref(), new Run.Span(item.index(), item.index()))
+                .get(item.index());
+        if (obstacle == null) {
+            return Optional.of("assembly.check-needless");
+        }
+        return switch (obstacle) {
+            case INCOMPLETE -> Optional.of("assembly.check-incomplete");
+            case BLOCKED_PARTS -> Optional.of("assembly.check-blocked");
+            default -> Optional.empty();
+        };
+    }
+
+    /** Oldest first. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
+    public List<BenchStep> steps(String ref, int index) {
+        return databases.inTransaction(user.required().organisation(), () -> benchStepRepository.ofItem(ref, index));
+    }
+}

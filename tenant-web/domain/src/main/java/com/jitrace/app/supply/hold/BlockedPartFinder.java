@@ -1,0 +1,167 @@
+package com.jitrace.app.supply.hold;
+
+import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.goods.lot.LotDays;
+import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.time.LocalDate;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the items of runs that are held, recalled or expired, in the caller's transaction. */
+public final class BlockedPartFinder {
+
+    private final ReadModelQueries readModelQueries;
+    private final Map<String, LotDays> lotDays = new HashMap<>();
+    private final List<RecallFlag> recalls;
+    private final PartQueries partQueries;
+    private final LotRepository lotRepository;
+    private final PartHoldRepository partHoldRepository;
+    private final UnitRepository unitRepository;
+    private final Map<String, List<PartHold.Target>> holds = new HashMap<>();
+
+    public BlockedPartFinder(
+            PartQueries partQueries,
+            LotRepository lotRepository,
+            PartHoldRepository partHoldRepository,
+            UnitRepository unitRepository,
+            ReadModelQueries readModelQueries) {
+        this.partQueries = partQueries;
+        this.lotRepository = lotRepository;
+        this.partHoldRepository = partHoldRepository;
+        this.unitRepository = unitRepository;
+
+        this.readModelQueries = readModelQueries;
+        this.recalls = readModelQueries.recallsInForce();
+    }
+
+    /**
+     * What speaks against using these items.
+     *
+     * @param region where it is today, or "" for each item's last place
+     */
+    public PartObstacles obstacles(String product, String ref, Run.Span items, long now, String region) {
+        return new PartObstacles(
+                this,
+                new BlockedContentFinder(partQueries, readModelQueries, this).inside(ref, items),
+                product,
+                ref,
+                now,
+                region);
+    }
+
+    /** The last day of a lot, if that has passed in the region. */
+    public Optional<LocalDate> expiry(String lot, long now, String region) {
+        if (lot.isEmpty()) {
+            return Optional.empty();
+        }
+        LotDays days = lotDays.computeIfAbsent(
+                lot,
+                id -> lotRepository
+                        .findProductionLot(id)
+                        .map(ProductionLot::days)
+                        .orElse(LotDays.NONE));
+        return days.expires().filter(last -> days.isExpiredOn(TimeZones.day(now, region)));
+    }
+
+    /** False when no run of the batch needs to be read. */
+    public boolean mayConcern(String product, String ref) {
+        return !holds(ref).isEmpty()
+                || recalls.stream()
+                        .map(RecallFlag::target)
+                        .anyMatch(one -> Set.of("lot", "unit").contains(one.scope())
+                                || one.target().equals(ref)
+                                || one.target().equals(product));
+    }
+
+    /** Bit 0 is the run's first item. */
+    public BitSet held(String ref, Run run) {
+        BitSet bits = new BitSet();
+        holds(ref).stream()
+                .filter(hold -> hold.target().equals(ref)
+                        || hold.target().equals(run.state().lot()))
+                .forEach(hold -> set(bits, run, hold.first(), hold.last()));
+        return bits;
+    }
+
+    /** Bit 0 is the run's first item. */
+    public BitSet recalled(String product, String ref, Run run) {
+        List<String> units = unitRepository.around(run.state().unit()).stream()
+                .map(PackedUnit::id)
+                .toList();
+        BitSet bits = new BitSet();
+        recalls.stream()
+                .filter(recall -> recall.concerns(product, ref, run)
+                        || units.contains(recall.target().target()))
+                .forEach(recall ->
+                        set(bits, run, recall.target().first(), recall.target().last()));
+        return bits;
+    }
+
+    /** Held or recalled. */
+    public BitSet either(String product, String ref, Run run) {
+        BitSet bits = held(ref, run);
+        bits.or(recalled(product, ref, run));
+        return bits;
+    }
+
+    /** For pieces without codes. */
+    public boolean isHeld(String lot) {
+        return holds("").stream().anyMatch(hold -> hold.target().equals(lot));
+    }
+
+    /** For pieces without codes. */
+    boolean isRecalled(String product, String lot) {
+        return recalls.stream()
+                .map(recall -> recall.target().target())
+                .anyMatch(target -> target.equals(lot) || target.equals(product));
+    }
+
+    private List<PartHold.Target> holds(String ref) {
+        return holds.computeIfAbsent(ref, partHoldRepository::targets);
+    }
+
+    private static void set(BitSet bits, Run run, int first, int last) {
+        run.span()
+                .and(new Run.Span(first, last))
+                .ifPresent(both -> bits.set(both.first() - run.first(), both.last() - run.first() + 1));
+    }
+
+    /** Holds what each {@link BlockedPartFinder} needs, so that its callers do not. */
+    @Dependent
+    public static class Factory {
+        private final PartQueries partQueries;
+        private final LotRepository lotRepository;
+        private final PartHoldRepository partHoldRepository;
+        private final UnitRepository unitRepository;
+
+        @Inject
+        Factory(
+                PartQueries partQueries,
+                LotRepository lotRepository,
+                PartHoldRepository partHoldRepository,
+                UnitRepository unitRepository) {
+            this.partQueries = partQueries;
+            this.lotRepository = lotRepository;
+            this.partHoldRepository = partHoldRepository;
+            this.unitRepository = unitRepository;
+        }
+
+        public BlockedPartFinder create(ReadModelQueries readModelQueries) {
+            return new BlockedPartFinder(
+                    partQueries, lotRepository, partHoldRepository, unitRepository, readModelQueries);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.movement.CheckedSteps;
+import com.jitrace.app.goods.movement.MovementService;
+import com.jitrace.app.goods.movement.step.Action;
+import com.jitrace.app.goods.movement.step.Step;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.supplied.SupplyPairing;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Ships stand-ins in cases and pallets with the labels of those that their originals filled. Without the right to pack, they go loose. */
+@ApplicationScoped
+class StandInShipper {
+    private final UnitOfWork unitOfWork;
+    private final OrganisationDirectory organisationDirectory;
+    private final MovementService movementService;
+    private final UnitLabelRepository unitLabelRepository;
+    private final SupplyShipmentRepository supplyShipmentRepository;
+    private final ItemEventRepository itemEventRepository;
+    private final UnitRepository unitRepository;
+
+    @Inject
+    StandInShipper(
+            UnitOfWork unitOfWork,
+            OrganisationDirectory organisationDirectory,
+            MovementService movementService,
+            UnitLabelRepository unitLabelRepository,
+            SupplyShipmentRepository supplyShipmentRepository,
+            ItemEventRepository itemEventRepository,
+            UnitRepository unitRepository) {
+        this.unitOfWork = unitOfWork;
+        this.organisationDirectory = organisationDirectory;
+        this.movementService = movementService;
+        this.unitLabelRepository = unitLabelRepository;
+        this.supplyShipmentRepository = supplyShipmentRepository;
+        this.itemEventRepository = itemEventRepository;
+        this.unitRepository = unitRepository;
+    }
+
+    Optional<Refusal> ship(SupplyShipment shipment, Party supplier, List<SupplyPairing> all) {
+        Optional<PlaceInput> where = Optional.of(shipment.where());
+        MirroredUnits units = unitOfWork.inTransaction(() ->
+                new MirroredUnits(itemEventRepository, unitRepository, unitLabelRepository, unitOfWork::newId, all));
+        List<Step> steps = new ArrayList<>(units.packings(where));
+        Action ship = new Action.Ship(organisationDirectory.brandParty(supplier.tenant()), shipment.advice());
+        all.forEach(pairs -> steps.add(new Step(
+                0,
+                ship,
+                new Selection.Range(pairs.standInRef(), 0, pairs.items().count() - 1),
+                where)));
+        CheckedSteps checked = movementService.check(steps);
+        return checked.refused().stream()
+                .filter(one -> one.step().act() == Act.SHIP)
+                .map(CheckedSteps.RefusedStep::refusal)
+                .findFirst()
+                .or(() -> movementService.record(checked, write -> {
+                    if (supplyShipmentRepository.lock(shipment)) {
+                        unitLabelRepository.keepAll(units.labels());
+                        supplyShipmentRepository.advance(
+                                shipment,
+                                SupplyShipment.SupplyStage.SHIPPING,
+                                ((RecordingResult.Waiting) write.get()).outboxIds());
+                    }
+                    return Optional.<Refusal>empty();
+                }));
+    }
+}

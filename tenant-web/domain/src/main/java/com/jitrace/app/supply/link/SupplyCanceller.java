@@ -1,0 +1,201 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.recording.EventRecorder;
+import com.jitrace.app.goods.selection.BrandShare;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyPairing;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.notification.NotificationRecipients;
+import com.jitrace.app.organisation.notification.Notifier;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.RunBuffer;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunTableRepository;
+import com.jitrace.app.text.Texts;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Return;
+import com.jitrace.chain.entry.Sell;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Returns supplied items to the stock of the signed-in sender, and leaves the end of their pairs to {@link SupplyWorker}. */
+@ApplicationScoped
+class SupplyCanceller {
+    private final UnitOfWork unitOfWork;
+    private final SelectionResolver resolver;
+    private final EventRecorder eventRecorder;
+    private final Outbox outbox;
+    private final EventPublisher eventPublisher;
+
+    private final CodeLookup codeLookup;
+    private final SupplyLinkQueries supplyLinkQueries;
+    private final SupplyShipmentRepository supplyShipmentRepository;
+    private final ItemEventRepository itemEventRepository;
+    private final RunTableRepository runTableRepository;
+
+    @Inject
+    SupplyCanceller(
+            UnitOfWork unitOfWork,
+            SelectionResolver resolver,
+            EventRecorder eventRecorder,
+            Outbox outbox,
+            EventPublisher eventPublisher,
+            CodeLookup codeLookup,
+            SupplyLinkQueries supplyLinkQueries,
+            SupplyShipmentRepository supplyShipmentRepository,
+            ItemEventRepository itemEventRepository,
+            RunTableRepository runTableRepository) {
+        this.codeLookup = codeLookup;
+        this.unitOfWork = unitOfWork;
+        this.resolver = resolver;
+        this.eventRecorder = eventRecorder;
+        this.outbox = outbox;
+        this.eventPublisher = eventPublisher;
+        this.supplyLinkQueries = supplyLinkQueries;
+        this.supplyShipmentRepository = supplyShipmentRepository;
+        this.itemEventRepository = itemEventRepository;
+        this.runTableRepository = runTableRepository;
+    }
+
+    void fail(SupplyShipment shipment, String customer, Function<Texts, String> why) {
+        List<SupplyShipmentRepository.SupplyLine> lines =
+                unitOfWork.inTransaction(() -> supplyShipmentRepository.linesOf(shipment));
+        Pieces named = Pieces.ofItems(lines.stream()
+                .map(line -> new BatchItems(line.pairs().ref(), line.pairs().items()))
+                .toList());
+        List<BrandShare> sold = shares(unitOfWork
+                .inTransaction(() -> stillSold(
+                        shipment.stage() == SupplyShipment.SupplyStage.SELLING ? named.and(soldBy(shipment)) : named))
+                .without(returnedSinceVoiding(lines)));
+        unitOfWork.inTransaction(() -> {
+            if (supplyShipmentRepository.advance(shipment, SupplyShipment.SupplyStage.FAILED, List.of())) {
+                supplyShipmentRepository.storeFailure(shipment, why);
+                lines.forEach(line ->
+                        supplyShipmentRepository.takeBack(line, line.pairs().standInsOf(any -> true), false));
+                recordReturn(shipment, sold);
+                eventPublisher.publish(new SupplyFailed(shipment.id(), customer, shipment.sentBy()));
+            }
+            return true;
+        });
+    }
+
+    /** The chain may have refused the sale because another had sold the same items, which must stand. */
+    private Pieces soldBy(SupplyShipment shipment) {
+        return Pieces.ofItems(shipment.awaitedRows().stream()
+                .flatMap(row -> outbox.certified(row).stream())
+                .flatMap(row -> row.statements().stream())
+                .flatMap(entry -> entry instanceof Sell sale && sale.goods() instanceof Goods.Loose loose
+                        ? loose.items().stream()
+                        : Stream.empty())
+                .toList());
+    }
+
+    /** For those of these stand-ins that are in the sender's stock again; repeatable. */
+    void takeBack(
+            SupplyShipment shipment, SupplyShipmentRepository.SupplyLine line, Pieces standIns, boolean cameBack) {
+        SupplyPairing pairs = line.pairs();
+        BitSet back = unitOfWork
+                .inTransaction(() -> inState(
+                        standIns,
+                        state -> state.custodian().equals(shipment.party())
+                                && state.addressee().isEmpty()))
+                .indices(pairs.standInRef());
+        back.andNot(pairs.takenBack());
+        if (!back.isEmpty()) {
+            List<BrandShare> sold = shares(unitOfWork
+                    .inTransaction(() -> stillSold(Pieces.of(pairs.ref(), pairs.originalsOf(back))))
+                    .without(returnedSinceVoiding(List.of(line))));
+            unitOfWork.inTransaction(() -> {
+                supplyShipmentRepository.takeBack(line, back, cameBack);
+                recordReturn(shipment, sold);
+                return true;
+            });
+        }
+    }
+
+    /** Items of a voided supply can come back without their stand-ins. If they are sold now, that is another sale, which must stand. */
+    private Pieces returnedSinceVoiding(List<SupplyShipmentRepository.SupplyLine> lines) {
+        return lines.stream()
+                .map(SupplyShipmentRepository.SupplyLine::pairs)
+                .map(pairs -> unitOfWork.readDatabaseOf(
+                        codeLookup.findBatch(pairs.ref()).orElseThrow().brand(),
+                        () -> supplyLinkQueries
+                                .voidedAt(pairs)
+                                .map(at -> returnedSince(pairs, at))
+                                .orElse(Pieces.NONE)))
+                .reduce(Pieces.NONE, Pieces::or);
+    }
+
+    private Pieces returnedSince(SupplyPairing pairs, long time) {
+        return Pieces.of(itemEventRepository.near(pairs.ref(), List.of(pairs.span()), Long.MAX_VALUE).stream()
+                .filter(step ->
+                        step.blockTime() >= time && step.prior().status().equals(ItemState.SOLD))
+                .filter(step ->
+                        List.of(Act.RETURN.written(), Act.CORRECT.written()).contains(step.act()))
+                .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.first(), step.last())))
+                .toList());
+    }
+
+    Pieces stillSold(Pieces items) {
+        return inState(items, state -> state.status().equals(ItemState.SOLD));
+    }
+
+    Pieces inState(Pieces items, Predicate<ItemState> wanted) {
+        RunBuffer runs = runTableRepository.buffer(RunTable.READ_MODEL);
+        runs.preload(items.items());
+        return Pieces.of(items.stretches().stream()
+                .flatMap(some -> runs.within(some.ref(), some.span()).stream()
+                        .filter(run -> wanted.test(run.state()))
+                        .map(run -> new Pieces.Stretch(some.ref(), run.span())))
+                .toList());
+    }
+
+    private List<BrandShare> shares(Pieces items) {
+        return items.items().stream()
+                .flatMap(some -> resolver
+                        .withoutUnits(unitOfWork.user().organisation(), new Selection.Range(some.batch(), 0, 0))
+                        .shares()
+                        .getFirst()
+                        .with(List.of(some))
+                        .stream())
+                .toList();
+    }
+
+    /** If the chain refuses it, the outbox tells the sender. */
+    private void recordReturn(SupplyShipment shipment, List<BrandShare> sold) {
+        eventRecorder.write(
+                unitOfWork.user(),
+                eventRecorder.now(Act.RETURN, Optional.of(shipment.where())),
+                sold,
+                (share, details) -> List.of(new Return(share.goods(), details)));
+    }
+
+    @Produces
+    static DomainEventListener notifier(NotificationCreator notificationCreator) {
+        return new Notifier("supply-notifications", notificationCreator)
+                .on(
+                        SupplyFailed.TYPE,
+                        SupplyFailed.class,
+                        failed -> NotificationRecipients.person(failed.sentBy())
+                                .get("supply.failed", failed.customerName(), "/console/despatches.xhtml"));
+    }
+}

@@ -1,0 +1,102 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.goods.supplied.SupplyLinksChanged;
+import com.jitrace.app.goods.supplied.SupplyPairing;
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.hold.StandardWords;
+import com.jitrace.app.supply.part.StandInIssuer;
+import com.jitrace.app.supply.receiving.PartHoldService;
+import com.jitrace.app.supply.registration.StandInRegistrar;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Begins and ends pairs in the databases of maker and customer. Each method can be repeated after a crash between the two. */
+@ApplicationScoped
+class SupplyItemLinker {
+    private final UnitOfWork unitOfWork;
+    private final SuppliedOriginalReader suppliedOriginalReader;
+    private final StandInIssuer standInIssuer;
+    private final PartHoldService partHoldService;
+    private final EventPublisher eventPublisher;
+    private final StandInRegistrar standInRegistrar;
+    private final SupplyLinkQueries supplyLinkQueries;
+    private final SupplyShipmentRepository supplyShipmentRepository;
+
+    @Inject
+    SupplyItemLinker(
+            UnitOfWork unitOfWork,
+            SuppliedOriginalReader suppliedOriginalReader,
+            StandInIssuer standInIssuer,
+            PartHoldService partHoldService,
+            EventPublisher eventPublisher,
+            StandInRegistrar standInRegistrar,
+            SupplyLinkQueries supplyLinkQueries,
+            SupplyShipmentRepository supplyShipmentRepository) {
+        this.standInRegistrar = standInRegistrar;
+        this.unitOfWork = unitOfWork;
+        this.suppliedOriginalReader = suppliedOriginalReader;
+        this.standInIssuer = standInIssuer;
+        this.partHoldService = partHoldService;
+        this.eventPublisher = eventPublisher;
+        this.supplyLinkQueries = supplyLinkQueries;
+        this.supplyShipmentRepository = supplyShipmentRepository;
+    }
+
+    /** A part that the customer has sent back is held when it comes again, because its new stand-in has none of the gate's findings. */
+    Optional<Refusal> link(Party supplier, List<SupplyPairing> all) {
+        Pieces again = all.stream()
+                .map(pairs -> unitOfWork.inDatabaseOf(
+                        suppliedOriginalReader.batch(pairs.ref()).brand(), () -> {
+                            supplyLinkQueries.add(supplier.id(), pairs);
+                            return Pieces.of(
+                                    pairs.standInRef(), supplyLinkQueries.sentBackBefore(supplier.id(), pairs));
+                        }))
+                .reduce(Pieces.NONE, Pieces::or);
+        return standInIssuer.draw(
+                supplier,
+                all.stream()
+                        .map(pairs -> suppliedOriginalReader.labels(supplier.tenant(), pairs))
+                        .toList(),
+                () -> partHoldService.holdFor(supplier.id(), again, StandardWords.SENT_BACK_BEFORE.stored()));
+    }
+
+    /** The rows of the customer's outbox. */
+    List<Long> issues(Party supplier, List<SupplyPairing> all) {
+        return standInIssuer.issues(
+                supplier, all.stream().map(SupplyPairing::standInRef).toList());
+    }
+
+    /** For stand-ins that the chain has. Returns the rows of the sender's outbox; none if it may not register them. */
+    List<Long> register(SupplyPairing pairs, PlaceInput where) {
+        change(pairs, links -> links.markIssued(pairs));
+        return standInRegistrar.register(
+                suppliedOriginalReader.batch(pairs.standInRef()), suppliedOriginalReader.data(pairs), where);
+    }
+
+    void unlink(Party supplier, SupplyShipmentRepository.SupplyLine line) {
+        SupplyPairing pairs = line.pairs();
+        change(pairs, links -> links.storeTakenBack(pairs, line.cameBack()));
+        standInIssuer.cancel(supplier, pairs.standInRef(), pairs.takenBack());
+        unitOfWork.inDatabaseOf(supplier.organisation(), () -> {
+            supplyShipmentRepository.unlinked(line);
+            return true;
+        });
+    }
+
+    private void change(SupplyPairing pairs, Consumer<SupplyLinkQueries> change) {
+        unitOfWork.inDatabaseOf(suppliedOriginalReader.batch(pairs.ref()).brand(), () -> {
+            change.accept(supplyLinkQueries);
+            eventPublisher.publish(new SupplyLinksChanged(unitOfWork.newId(), pairs.ref()));
+            return true;
+        });
+    }
+}

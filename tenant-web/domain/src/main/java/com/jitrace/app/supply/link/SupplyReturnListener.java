@@ -1,0 +1,92 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.background.WorkKind;
+import com.jitrace.app.organisation.background.WorkRunner;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.projection.EntryCertified;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.chain.entry.Act;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Set;
+
+/** Gives a sender its own items back when it receives their stand-ins, or corrects their shipment. */
+@ApplicationScoped
+class SupplyReturnListener implements DomainEventListener {
+    private final Databases databases;
+    private final ReadModelQueries readModelQueries;
+    private final SupplySenderContext supplySenderContext;
+    private final SupplyCanceller supplyCanceller;
+    private final WorkRunner runner;
+    private final SupplyShipmentRepository supplyShipmentRepository;
+
+    @Inject
+    SupplyReturnListener(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            SupplySenderContext supplySenderContext,
+            SupplyCanceller supplyCanceller,
+            WorkRunner runner,
+            SupplyShipmentRepository supplyShipmentRepository) {
+        this.databases = databases;
+        this.readModelQueries = readModelQueries;
+        this.supplySenderContext = supplySenderContext;
+        this.supplyCanceller = supplyCanceller;
+        this.runner = runner;
+        this.supplyShipmentRepository = supplyShipmentRepository;
+    }
+
+    @Override
+    public String name() {
+        return "returned-supplies";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of("entry.receive", "entry.correct");
+    }
+
+    @Override
+    public boolean mayRepeatLater(StoredEvent event) {
+        return true;
+    }
+
+    @Override
+    public boolean mayConcern(OrganisationId sender, List<StoredEvent> events) {
+        return !databases
+                .readOnly(sender, () -> supplyShipmentRepository.newest(0, 1))
+                .isEmpty();
+    }
+
+    @Override
+    public Result handle(OrganisationId sender, StoredEvent event) {
+        EntryCertified entry = event.as(EntryCertified.class);
+        if (!mayConcern(sender, List.of(event))) {
+            return Result.DONE;
+        } else if (databases.readOnly(sender, readModelQueries::cursor).height() < entry.height()) {
+            // the read model is being rebuilt
+            return Result.TRY_LATER;
+        }
+        Pieces moved = Pieces.of(databases.readOnly(sender, () -> readModelQueries.stepsOf(entry.entry())).stream()
+                .map(step -> new Pieces.Stretch(step.ref(), new Run.Span(step.first(), step.last())))
+                .toList());
+        for (SupplyShipmentRepository.SupplyLine line :
+                databases.readOnly(sender, () -> supplyShipmentRepository.ofStandIns(moved.refs()))) {
+            SupplyShipment shipment = databases.readOnly(sender, () -> supplyShipmentRepository.get(line.shipment()));
+            if (shipment.party().equals(entry.author())) {
+                supplySenderContext.runAs(shipment, () -> {
+                    supplyCanceller.takeBack(shipment, line, moved, entry.act().equals(Act.RECEIVE.written()));
+                    return true;
+                });
+                runner.wake(WorkKind.SUPPLIES, sender);
+            }
+        }
+        return Result.DONE;
+    }
+}

@@ -1,0 +1,141 @@
+package com.jitrace.app.supply.link;
+
+import com.jitrace.app.goods.code.BatchRefGenerator;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.goods.supplied.SupplyPairing;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.supply.link.SupplyShipment.SupplyStage;
+import com.jitrace.app.sync.outbox.OutboxMessage;
+import com.jitrace.app.sync.outbox.OutboxRepository;
+import com.jitrace.chain.entry.BatchItems;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Takes a supply of the signed-in sender from one stage to the next. A refusal at any stage undoes the sale. */
+@ApplicationScoped
+class SupplyStageRunner {
+    private final UnitOfWork unitOfWork;
+    private final BatchRefGenerator batchRefGenerator;
+    private final SupplyPermissionService permissions;
+    private final SupplyItemLinker supplyItemLinker;
+    private final StandInShipper standInShipper;
+    private final SupplyCanceller supplyCanceller;
+    private final SupplyShipmentRepository supplyShipmentRepository;
+    private final OutboxRepository outboxRepository;
+
+    @Inject
+    SupplyStageRunner(
+            UnitOfWork unitOfWork,
+            BatchRefGenerator batchRefGenerator,
+            SupplyPermissionService permissions,
+            SupplyItemLinker supplyItemLinker,
+            StandInShipper standInShipper,
+            SupplyCanceller supplyCanceller,
+            SupplyShipmentRepository supplyShipmentRepository,
+            OutboxRepository outboxRepository) {
+        this.unitOfWork = unitOfWork;
+        this.batchRefGenerator = batchRefGenerator;
+        this.permissions = permissions;
+        this.supplyItemLinker = supplyItemLinker;
+        this.standInShipper = standInShipper;
+        this.supplyCanceller = supplyCanceller;
+        this.supplyShipmentRepository = supplyShipmentRepository;
+        this.outboxRepository = outboxRepository;
+    }
+
+    /** False while it waits for the chain. */
+    boolean advance(SupplyShipment shipment, Party supplier) {
+        List<OutboxMessage> awaited = unitOfWork.readDatabaseOf(
+                shipment.stage() == SupplyStage.ISSUING ? supplier.tenant() : supplier.organisation(),
+                () -> shipment.awaitedRows().stream()
+                        .flatMap(id ->
+                                Stream.ofNullable(outboxRepository.find(id).orElse(null)))
+                        .filter(row -> row.state() != OutboxMessage.State.FINAL)
+                        .toList());
+        if (awaited.stream().anyMatch(row -> row.state() != OutboxMessage.State.REFUSED)) {
+            return false;
+        } else if (awaited.isEmpty()) {
+            nextStage(shipment, supplier)
+                    .ifPresent(refusal ->
+                            supplyCanceller.fail(shipment, permissions.customerName(supplier), refusal::sentence));
+        } else {
+            supplyCanceller.fail(shipment, permissions.customerName(supplier), awaited.getFirst()::advice);
+        }
+        return true;
+    }
+
+    private Optional<Refusal> nextStage(SupplyShipment shipment, Party supplier) {
+        List<SupplyShipmentRepository.SupplyLine> lines =
+                unitOfWork.inTransaction(() -> supplyShipmentRepository.linesOf(shipment));
+        List<SupplyPairing> all =
+                lines.stream().map(SupplyShipmentRepository.SupplyLine::pairs).toList();
+        return switch (shipment.stage()) {
+            case SELLING -> takenBack(all).or(() -> nameStandIns(shipment, lines));
+            case DRAWING -> link(shipment, supplier, all);
+            case ISSUING -> register(shipment, all);
+            case REGISTERING -> takenBack(all).or(() -> standInShipper.ship(shipment, supplier, all));
+            case SHIPPING -> reach(shipment, SupplyStage.SHIPPED, List.of());
+            case SHIPPED, FAILED -> Optional.empty();
+        };
+    }
+
+    /** The codes leave here, so the rights are checked once more. */
+    private Optional<Refusal> link(SupplyShipment shipment, Party supplier, List<SupplyPairing> all) {
+        List<String> batches = all.stream().map(SupplyPairing::ref).toList();
+        return permissions
+                .partnershipRefusal(supplier)
+                .or(() ->
+                        permissions.consentRefusals(supplier, batches).stream().findFirst())
+                .or(() -> supplyItemLinker.link(supplier, all))
+                .or(() -> {
+                    permissions.noteSupply(supplier, batches);
+                    return reach(shipment, SupplyStage.ISSUING, supplyItemLinker.issues(supplier, all));
+                });
+    }
+
+    /** Until the items are linked, their sale can be corrected like any other. */
+    private Optional<Refusal> takenBack(List<SupplyPairing> all) {
+        Pieces items = Pieces.ofItems(all.stream()
+                .map(pairs -> new BatchItems(pairs.ref(), pairs.items()))
+                .toList());
+        return unitOfWork.inTransaction(() -> supplyCanceller.stillSold(items)).count() == items.count()
+                ? Optional.empty()
+                : Optional.of(new Refusal("", "supply.taken-back"));
+    }
+
+    private Optional<Refusal> nameStandIns(SupplyShipment shipment, List<SupplyShipmentRepository.SupplyLine> lines) {
+        List<String> unused = Stream.generate(batchRefGenerator::unusedRef)
+                .distinct()
+                .limit(lines.size())
+                .toList();
+        return unitOfWork.inTransaction(() -> {
+            if (supplyShipmentRepository.advance(shipment, SupplyStage.DRAWING, List.of())) {
+                IntStream.range(0, lines.size())
+                        .forEach(at -> supplyShipmentRepository.nameStandIns(lines.get(at), unused.get(at)));
+            }
+            return Optional.empty();
+        });
+    }
+
+    private Optional<Refusal> register(SupplyShipment shipment, List<SupplyPairing> all) {
+        List<Long> rows = new ArrayList<>();
+        for (SupplyPairing pairs : all) {
+            if (!rows.addAll(supplyItemLinker.register(pairs, shipment.where()))) {
+                return Optional.of(new Refusal("", "part.not-authorised-now"));
+            }
+        }
+        return reach(shipment, SupplyStage.REGISTERING, rows);
+    }
+
+    private Optional<Refusal> reach(SupplyShipment shipment, SupplyStage next, List<Long> awaited) {
+        unitOfWork.inTransaction(() -> supplyShipmentRepository.advance(shipment, next, awaited));
+        return Optional.empty();
+    }
+}

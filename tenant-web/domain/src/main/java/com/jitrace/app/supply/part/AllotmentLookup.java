@@ -1,0 +1,117 @@
+package com.jitrace.app.supply.part;
+
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.goods.code.CodeBatchRepository;
+import com.jitrace.app.goods.code.QuotaReservation;
+import com.jitrace.app.organisation.partner.PartnershipRepository;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.sync.outbox.OutboxMessage;
+import com.jitrace.app.sync.outbox.OutboxRepository;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+
+/** The allotments of suppliers and the codes that they have drawn, in a transaction on the manufacturer's database. */
+@ApplicationScoped
+public class AllotmentLookup {
+    private final QuotaReservation reserving;
+
+    private final ReadModelQueries readModelQueries;
+    private final SupplierAuthorisationChecker supplierAuthorisationChecker;
+    private final ProductRepository productRepository;
+    private final CodeBatchRepository codeBatchRepository;
+    private final PartnershipRepository partnershipRepository;
+    private final PartAllotmentRepository partAllotmentRepository;
+    private final PartDrawRepository partDrawRepository;
+    private final OutboxRepository outboxRepository;
+
+    @Inject
+    AllotmentLookup(
+            QuotaReservation reserving,
+            ReadModelQueries readModelQueries,
+            SupplierAuthorisationChecker supplierAuthorisationChecker,
+            ProductRepository productRepository,
+            CodeBatchRepository codeBatchRepository,
+            PartnershipRepository partnershipRepository,
+            PartAllotmentRepository partAllotmentRepository,
+            PartDrawRepository partDrawRepository,
+            OutboxRepository outboxRepository) {
+        this.reserving = reserving;
+
+        this.readModelQueries = readModelQueries;
+        this.supplierAuthorisationChecker = supplierAuthorisationChecker;
+        this.productRepository = productRepository;
+        this.codeBatchRepository = codeBatchRepository;
+        this.partnershipRepository = partnershipRepository;
+        this.partAllotmentRepository = partAllotmentRepository;
+        this.partDrawRepository = partDrawRepository;
+        this.outboxRepository = outboxRepository;
+    }
+
+    /** Whether a specification that this supplier may read has the file. */
+    boolean sharesFile(String party, String product, String hash) {
+        return partAllotmentRepository.ofParty(party).stream()
+                .filter(allotment -> allotment.productId().equals(product))
+                .flatMap(allotment -> supplierAuthorisationChecker.readableVersions(allotment).stream())
+                .flatMap(version -> version.specification().attachments().stream())
+                .anyMatch(file -> file.sha256().equals(hash));
+    }
+
+    /** Codes drawn from the allotment, without orders that were given up or refused by the chain. */
+    long drawn(Allotment allotment) {
+        return reserving.held(partDrawRepository.draws(allotment).stream()
+                .map(DrawnBatch::ref)
+                .toList());
+    }
+
+    /** How many codes can still be drawn. */
+    public long left(Allotment allotment) {
+        return Math.max(0, allotment.granted() - drawn(allotment));
+    }
+
+    /** Keeps other transactions from drawing or allotting codes until this one ends; it must be the transaction's first read. */
+    public void lock() {
+        reserving.alone();
+    }
+
+    AllotmentService.Row row(Allotment allotment) {
+        return new AllotmentService.Row(
+                allotment.partyId(),
+                partnershipRepository.nameOf(allotment.partyId()).orElse(""),
+                allotment.productId(),
+                productRepository.find(allotment.productId()).map(Product::name).orElse(""),
+                allotment.granted(),
+                drawn(allotment),
+                allotment.sources(),
+                allotment.hasMarks());
+    }
+
+    SupplierPartService.Drawn batch(Party party, Allotment allotment, DrawnBatch draw) {
+        CodeBatch batch = codeBatchRepository.find(draw.ref()).orElse(null);
+        return new SupplierPartService.Drawn(
+                party.id(),
+                draw.ref(),
+                allotment.productId(),
+                productRepository.find(allotment.productId()).map(Product::name).orElse(""),
+                draw.count(),
+                readModelQueries.batch(draw.ref()).isPresent(),
+                batch == null || batch.state() == CodeBatch.State.GIVEN_UP || isRefused(batch),
+                draw.fetched());
+    }
+
+    /** By the chain, or by a brand that declined to sign. */
+    private boolean isRefused(CodeBatch batch) {
+        OutboxMessage row = outboxRepository.find(batch.outboxId()).orElse(null);
+        return row != null && row.state() == OutboxMessage.State.REFUSED;
+    }
+
+    /** The supplier's allotment for which this GTIN is approved. */
+    Optional<Allotment> withSource(String party, String gtin) {
+        return partAllotmentRepository.ofParty(party).stream()
+                .filter(one -> one.sources().contains(gtin))
+                .findFirst();
+    }
+}

@@ -1,0 +1,137 @@
+package com.jitrace.app.supply.part;
+
+import com.jitrace.app.goods.adoption.SupplierLabelAdopter;
+import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.goods.code.CodeBatchRepository;
+import com.jitrace.app.goods.expected.ItemLists;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.RefusalRollbackException;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.chain.entry.Cancel;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Issues and cancels the unprinted items that stand in, in a manufacturer's records, for supplied items of another brand. */
+@ApplicationScoped
+public class StandInIssuer {
+    private final UnitOfWork unitOfWork;
+    private final ApprovedSources sources;
+    private final AllotmentLookup allotmentLookup;
+    private final SupplierLabelAdopter supplierLabelAdopter;
+
+    private final Outbox outbox;
+    private final ProductRepository productRepository;
+    private final CodeBatchRepository codeBatchRepository;
+    private final PartDrawRepository partDrawRepository;
+    private final BatchQueries batchQueries;
+
+    @Inject
+    StandInIssuer(
+            UnitOfWork unitOfWork,
+            ApprovedSources sources,
+            AllotmentLookup allotmentLookup,
+            SupplierLabelAdopter supplierLabelAdopter,
+            Outbox outbox,
+            ProductRepository productRepository,
+            CodeBatchRepository codeBatchRepository,
+            PartDrawRepository partDrawRepository,
+            BatchQueries batchQueries) {
+        this.unitOfWork = unitOfWork;
+        this.sources = sources;
+        this.allotmentLookup = allotmentLookup;
+        this.supplierLabelAdopter = supplierLabelAdopter;
+
+        this.outbox = outbox;
+        this.productRepository = productRepository;
+        this.codeBatchRepository = codeBatchRepository;
+        this.partDrawRepository = partDrawRepository;
+        this.batchQueries = batchQueries;
+    }
+
+    /**
+     * Draws all batches or none; repeatable.
+     *
+     * @param alongside runs once, in the manufacturer's transaction
+     */
+    public Optional<Refusal> draw(
+            Party supplier, List<SupplierLabelAdopter.ForeignLabels> batches, Runnable alongside) {
+        Map<String, SignedIn> issuers = new HashMap<>();
+        batches.forEach(
+                one -> sources.issuer(supplier, one.gtin()).ifPresent(issuer -> issuers.put(one.gtin(), issuer)));
+        supplierLabelAdopter.prepare(supplier.tenant());
+        try {
+            return unitOfWork.inDatabaseOf(supplier.tenant(), () -> {
+                allotmentLookup.lock();
+                if (partDrawRepository.find(batches.getFirst().ref()).isEmpty()) {
+                    batches.forEach(one -> draw(supplier, one, Optional.ofNullable(issuers.get(one.gtin()))));
+                    alongside.run();
+                }
+                return Optional.empty();
+            });
+        } catch (RefusalRollbackException e) {
+            return e.refusals().stream().findFirst();
+        }
+    }
+
+    private void draw(Party supplier, SupplierLabelAdopter.ForeignLabels labels, Optional<SignedIn> granter) {
+        sources.refusal(supplier, labels.gtin(), labels.texts().size()).ifPresent(refusal -> {
+            throw new RefusalRollbackException(List.of(refusal));
+        });
+        SignedIn issuer =
+                granter.orElseThrow(() -> new RefusalRollbackException(List.of(new Refusal("", "supply.grant-again"))));
+        Allotment allotment =
+                allotmentLookup.withSource(supplier.id(), labels.gtin()).orElseThrow();
+        supplierLabelAdopter
+                .adopt(issuer, productRepository.find(allotment.productId()).orElseThrow(), supplier.id(), labels)
+                .ifPresent(fault -> {
+                    throw new RefusalRollbackException(
+                            List.of(new Refusal("", fault.why().key())
+                                    .withArguments(fault.why().arguments().toArray())));
+                });
+        partDrawRepository.insert(new DrawnBatch(
+                        labels.ref(),
+                        allotment.id(),
+                        labels.texts().size(),
+                        unitOfWork.user().accountId(),
+                        unitOfWork.now())
+                .standingInFor(labels.gtin()));
+        partDrawRepository.flush();
+    }
+
+    /** The rows of the manufacturer's outbox that issue these batches. */
+    public List<Long> issues(Party supplier, List<String> refs) {
+        return unitOfWork.readDatabaseOf(
+                supplier.tenant(),
+                () -> refs.stream()
+                        .map(ref -> codeBatchRepository.find(ref).orElseThrow().outboxId())
+                        .toList());
+    }
+
+    /** Repeatable; does nothing for a batch that was never issued. */
+    public void cancel(Party supplier, String ref, BitSet standIns) {
+        unitOfWork.inDatabaseOf(supplier.tenant(), () -> {
+            allotmentLookup.lock();
+            Pieces open = Pieces.of(ref, supplierLabelAdopter.forget(supplier.tenant(), ref, standIns));
+            batchQueries
+                    .findBatch(ref)
+                    .ifPresent(batch -> ItemLists.portions(open.items())
+                            .forEach(some -> outbox.addAgain(
+                                    supplier.tenant(),
+                                    batch.brand(),
+                                    new Cancel(new Goods.Loose(some), Details.none()))));
+            return true;
+        });
+    }
+}

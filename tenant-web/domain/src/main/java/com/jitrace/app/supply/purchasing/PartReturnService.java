@@ -1,0 +1,55 @@
+package com.jitrace.app.supply.purchasing;
+
+import com.jitrace.app.goods.movement.MovementService;
+import com.jitrace.app.goods.movement.command.ReceiveGoods;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.part.SupplierCustomerService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows a supplier the parts that gates sent back, and records their arrival, with which custody returns to it. */
+@ApplicationScoped
+@Allowed(Role.SUPPLIER)
+public class PartReturnService {
+    /**
+     * What one decision sent back.
+     *
+     * @param id of the decision
+     * @param words the manufacturer's reason
+     */
+    public record Parcel(String id, String customer, String part, String label, int pieces, String words) {}
+
+    private final SupplierCustomerService supplierCustomerService;
+    private final MovementService movementService;
+    private final PurchasingQueries purchasingQueries;
+
+    @Inject
+    PartReturnService(
+            SupplierCustomerService supplierCustomerService,
+            MovementService movementService,
+            PurchasingQueries purchasingQueries) {
+        this.supplierCustomerService = supplierCustomerService;
+        this.movementService = movementService;
+        this.purchasingQueries = purchasingQueries;
+    }
+
+    public List<Parcel> coming() {
+        return supplierCustomerService.each(customer -> purchasingQueries.returnedParcels(customer));
+    }
+
+    /** The supplier needs the act {@code receive}. */
+    public RecordingResult arrived(String parcel, Optional<PlaceInput> where) {
+        List<Selection.Range> parts =
+                supplierCustomerService.each(customer -> purchasingQueries.returnedItems(customer, parcel));
+        return parts.isEmpty()
+                ? new RecordingResult.NotRecorded(List.of(new Refusal("", "purchasing.no-parcel")))
+                : movementService.record(new ReceiveGoods(new Selection.OfRanges(parts), where));
+    }
+}

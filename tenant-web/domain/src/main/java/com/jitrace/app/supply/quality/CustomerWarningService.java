@@ -1,0 +1,73 @@
+package com.jitrace.app.supply.quality;
+
+import com.jitrace.app.goods.supplied.SupplyLinkQueries;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SecurityEvent;
+import com.jitrace.app.organisation.account.SecurityLog;
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Lets a brand warn, in its own words, the manufacturers that have the goods of a notice, or give them the all-clear. */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class CustomerWarningService {
+    private final UnitOfWork unitOfWork;
+    private final EventPublisher eventPublisher;
+    private final SecurityLog log;
+    private final SupplyLinkQueries supplyLinkQueries;
+    private final QualityNoticeRepository qualityNoticeRepository;
+
+    @Inject
+    CustomerWarningService(
+            UnitOfWork unitOfWork,
+            EventPublisher eventPublisher,
+            SecurityLog log,
+            SupplyLinkQueries supplyLinkQueries,
+            QualityNoticeRepository qualityNoticeRepository) {
+        this.unitOfWork = unitOfWork;
+        this.eventPublisher = eventPublisher;
+        this.log = log;
+        this.supplyLinkQueries = supplyLinkQueries;
+        this.qualityNoticeRepository = qualityNoticeRepository;
+    }
+
+    /** Whether any goods of the signed-in brand went to a manufacturer under their own codes. */
+    public boolean hasCustomers() {
+        return !unitOfWork.inTransaction(() -> supplyLinkQueries.parties()).isEmpty();
+    }
+
+    public NoticeHandlingService.Outcome warn(String id, String words) {
+        return words.isBlank() || words.length() > FaultDescription.WORDS_CHARACTERS_MAX
+                ? new NoticeHandlingService.NotDone("quality.customer-words")
+                : tell(id, words.strip(), notice -> notice.endedAt() == 0, "quality.ended");
+    }
+
+    public NoticeHandlingService.Outcome clear(String id) {
+        return tell(id, "", QualityNotice::canBeCleared, "quality.not-clearable");
+    }
+
+    private NoticeHandlingService.Outcome tell(
+            String id, String words, Predicate<QualityNotice> allowed, String otherwise) {
+        NoticeHandlingService.Outcome outcome = unitOfWork.inTransaction(() -> qualityNoticeRepository
+                .handled(id)
+                .<NoticeHandlingService.Outcome>map(notice -> {
+                    if (!allowed.test(notice)) {
+                        return new NoticeHandlingService.NotDone(otherwise);
+                    }
+                    notice.tellCustomers(words);
+                    eventPublisher.publish(new NoticeChanged(
+                            unitOfWork.newId(), id, notice.about(), NoticeChanged.Change.CUSTOMERS_TOLD));
+                    return new NoticeHandlingService.Done(notice.state(), List.of());
+                })
+                .orElseGet(NoticeHandlingService.Unknown::new));
+        if (outcome instanceof NoticeHandlingService.Done && words.isEmpty()) {
+            log.record(unitOfWork.user(), SecurityEvent.Kind.WARNING_CLEARED, id);
+        }
+        return outcome;
+    }
+}

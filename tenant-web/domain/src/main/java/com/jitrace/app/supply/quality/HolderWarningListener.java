@@ -1,0 +1,138 @@
+package com.jitrace.app.supply.quality;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.event.DomainEventListener;
+import com.jitrace.app.organisation.event.StoredEvent;
+import com.jitrace.app.organisation.notification.NewNotification;
+import com.jitrace.app.organisation.notification.NotificationCreator;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.supply.hold.HoldChanged;
+import com.jitrace.app.supply.trace.TraceOrigin;
+import com.jitrace.app.supply.trace.WhereUsedFinder;
+import com.jitrace.app.sync.projection.EntryCertified;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Tells the partners that hold, expect or have built in the goods of a supplier's notice, a critical own one, a hold or a recall. Each learns only its own items and the severity. */
+@ApplicationScoped
+class HolderWarningListener implements DomainEventListener {
+    private static final int RANGES_NAMED_MAX = 5;
+
+    private final Databases databases;
+    private final OrganisationDirectory organisationDirectory;
+    private final WhereUsedFinder whereUsedFinder;
+    private final NotificationCreator notificationCreator;
+    private final SupplyWarningFinder supplyWarningFinder;
+    private final QualityNoticeRepository qualityNoticeRepository;
+
+    @Inject
+    HolderWarningListener(
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            WhereUsedFinder whereUsedFinder,
+            NotificationCreator notificationCreator,
+            SupplyWarningFinder supplyWarningFinder,
+            QualityNoticeRepository qualityNoticeRepository) {
+        this.supplyWarningFinder = supplyWarningFinder;
+        this.databases = databases;
+        this.organisationDirectory = organisationDirectory;
+        this.whereUsedFinder = whereUsedFinder;
+        this.notificationCreator = notificationCreator;
+        this.qualityNoticeRepository = qualityNoticeRepository;
+    }
+
+    @Override
+    public String name() {
+        return "quality-notice-holders";
+    }
+
+    @Override
+    public Set<String> types() {
+        return Set.of(NoticeReceived.TYPE, NoticeChanged.TYPE, HoldChanged.TYPE, "entry.recall");
+    }
+
+    @Override
+    public Result handle(OrganisationId brand, StoredEvent event) {
+        switch (event.type()) {
+            case NoticeReceived.TYPE ->
+                warnOfNotice(brand, event.as(NoticeReceived.class).notice(), event);
+            case NoticeChanged.TYPE ->
+                Optional.of(event.as(NoticeChanged.class))
+                        .filter(one -> one.change() == NoticeChanged.Change.WRITTEN)
+                        .ifPresent(one -> warnOfNotice(brand, one.notice(), event));
+            case HoldChanged.TYPE ->
+                Optional.of(event.as(HoldChanged.class))
+                        .filter(one -> !one.lifted())
+                        .ifPresent(one -> warn(
+                                brand,
+                                supplyWarningFinder.ofHolds(brand, holds -> holds.placedWith(one.hold())),
+                                "quality.held-inside",
+                                "",
+                                event));
+            default -> warnOfRecalls(brand, event.as(EntryCertified.class).blockTime(), event);
+        }
+        return Result.DONE;
+    }
+
+    /** The entries of one block make one notification. */
+    private void warnOfRecalls(OrganisationId brand, long blockTime, StoredEvent event) {
+        warn(
+                brand,
+                supplyWarningFinder.ofRecalls(brand, flag -> flag.blockTime() == blockTime),
+                "quality.recalled-inside",
+                "",
+                new StoredEvent(
+                        event.number(), event.type(), brand.value() + blockTime, event.happenedAt(), event.data()));
+    }
+
+    private void warnOfNotice(OrganisationId brand, String id, StoredEvent event) {
+        databases
+                .inTransaction(brand, () -> qualityNoticeRepository.find(id))
+                .filter(notice -> notice.isOpen()
+                        && (notice.warnsCustomers() || !notice.fromParty().isEmpty()))
+                .ifPresent(notice -> warn(
+                        brand,
+                        supplyWarningFinder.ofNotice(brand, notice),
+                        notice.finding().severity() == FaultSeverity.CRITICAL
+                                ? "quality.critical-inside"
+                                : "quality.inside",
+                        notice.fromParty(),
+                        event));
+    }
+
+    /** @param author the party that knows already, or "" */
+    private void warn(OrganisationId brand, Pieces goods, String kind, String author, StoredEvent event) {
+        String brandName = organisationDirectory.find(brand).orElseThrow().name();
+        whereUsedFinder
+                .spread(brand, TraceOrigin.of(goods))
+                .byParty()
+                .forEach((party, items) -> organisationDirectory
+                        .partyById(party)
+                        .filter(holder ->
+                                !party.equals(author) && holder.tenant().equals(brand))
+                        .map(Party::organisation)
+                        .filter(partner -> !partner.equals(brand) && !organisationDirectory.hasEnded(partner))
+                        .ifPresent(partner -> notificationCreator.roles(
+                                partner,
+                                Set.of(Role.SUPPLIER, Role.DISTRIBUTOR),
+                                event,
+                                new NewNotification(kind, brandName + " · " + named(items), "/console/home.xhtml"))));
+    }
+
+    /** As labels number them, from 1. */
+    private static String named(List<TraceOrigin.Stretch> items) {
+        return items.stream()
+                .limit(RANGES_NAMED_MAX)
+                .map(some -> some.ref() + " " + (some.span().first() + 1)
+                        + (some.count() > 1 ? "-" + (some.span().last() + 1) : ""))
+                .collect(Collectors.joining(", ", "", items.size() > RANGES_NAMED_MAX ? ", …" : ""));
+    }
+}

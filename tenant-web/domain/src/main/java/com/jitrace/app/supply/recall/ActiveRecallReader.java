@@ -1,0 +1,65 @@
+package com.jitrace.app.supply.recall;
+
+import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.Scope;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+
+/** Reads the recalls in force from a brand's database. */
+@Dependent
+class ActiveRecallReader {
+    private final ReadModelQueries readModelQueries;
+    private final RecalledGoodsNames recalledGoodsNames;
+    private final DocumentRepository documentRepository;
+    private final RecallAnswerRepository recallAnswerRepository;
+    private final RecallQueries recallQueries;
+    private final UnitRepository unitRepository;
+
+    @Inject
+    ActiveRecallReader(
+            ReadModelQueries readModelQueries,
+            RecalledGoodsNames recalledGoodsNames,
+            DocumentRepository documentRepository,
+            RecallAnswerRepository recallAnswerRepository,
+            RecallQueries recallQueries,
+            UnitRepository unitRepository) {
+        this.readModelQueries = readModelQueries;
+        this.recalledGoodsNames = recalledGoodsNames;
+        this.documentRepository = documentRepository;
+        this.recallAnswerRepository = recallAnswerRepository;
+        this.recallQueries = recallQueries;
+        this.unitRepository = unitRepository;
+    }
+
+    /** Those whose index in the log is wanted, oldest first. */
+    List<RecallProgress> read(LongPredicate wanted) {
+        return recallQueries.ownRecalls().stream()
+                .filter(recall -> wanted.test(recall.id()) && !recall.inForce().isEmpty())
+                .map(recall -> progress(recall))
+                .toList();
+    }
+
+    private RecallProgress progress(OwnRecall recall) {
+        List<RecallFlag> flags = recall.inForce();
+        RecallFlag first = flags.getFirst();
+        Scope scope = RecalledGoodsNames.scope(flags);
+        Map<String, RecallProgress.Reply> answers = recallAnswerRepository.replies(recall.flags()).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (older, newer) -> newer));
+        return new RecallProgress(
+                recall.id(),
+                recalledGoodsNames.subject(scope),
+                documentRepository.document(first.doc()).map(RecallNotice::of),
+                new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries)
+                        .of(scope)
+                        .orElse(RecallImpact.NOTHING),
+                answers,
+                recall.liftedItems());
+    }
+}

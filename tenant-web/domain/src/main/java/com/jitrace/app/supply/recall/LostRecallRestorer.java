@@ -1,0 +1,43 @@
+package com.jitrace.app.supply.recall;
+
+import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.text.Texts;
+import com.jitrace.chain.entry.Recall;
+import com.jitrace.chain.entry.Scope;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Map;
+import java.util.Optional;
+
+/** Names recalls that only a newer chain has kept, and gives them a text. */
+@ApplicationScoped
+public class LostRecallRestorer {
+    private final RecalledGoodsNames recalledGoodsNames;
+    private final DocumentRepository documentRepository;
+
+    @Inject
+    LostRecallRestorer(RecalledGoodsNames recalledGoodsNames, DocumentRepository documentRepository) {
+        this.recalledGoodsNames = recalledGoodsNames;
+        this.documentRepository = documentRepository;
+    }
+
+    public String subject(Scope scope) {
+        return recalledGoodsNames.subject(scope);
+    }
+
+    /** The chain has only the hash of the brand's text; if the backup lacks the text, consumers read a general one. */
+    public Recall withText(Recall lost) {
+        if (lost.doc().flatMap(hash -> documentRepository.document(hash)).isPresent()) {
+            return lost;
+        }
+        RecallNotice notice =
+                general(Language.ENGLISH, Map.of(Language.CHINESE.tag(), general(Language.CHINESE, Map.of())));
+        return new Recall(lost.scope(), lost.reason(), Optional.of(documentRepository.storeDocument(notice.json())));
+    }
+
+    private static RecallNotice general(Language language, Map<String, RecallNotice> translations) {
+        Texts texts = Texts.in(language);
+        return new RecallNotice(texts.say("restore.recall-reason"), texts.say("recall.remedy"), translations);
+    }
+}

@@ -1,0 +1,122 @@
+package com.jitrace.app.supply.recall;
+
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Scope;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the items of a brand that a recall covers, in the brand's own read model. */
+final class RecallAffectedItemFinder {
+    /** Items first…last of a batch. */
+    private record Span(String ref, int first, int last) {}
+
+    private final ReadModelQueries readModelQueries;
+
+    private final RecallQueries recallQueries;
+    private final UnitRepository unitRepository;
+
+    RecallAffectedItemFinder(
+            RecallQueries recallQueries, UnitRepository unitRepository, ReadModelQueries readModelQueries) {
+        this.recallQueries = recallQueries;
+        this.unitRepository = unitRepository;
+        this.readModelQueries = readModelQueries;
+    }
+
+    /** The effect of a recall with these scopes, which do not overlap; empty without any, or when the chain lacks the goods of one. */
+    Optional<RecallImpact> of(List<Scope> scopes) {
+        RecallImpact effect = RecallImpact.NOTHING;
+        for (Scope scope : scopes) {
+            Optional<List<Span>> spans = spans(scope);
+            if (spans.isEmpty()) {
+                return Optional.empty();
+            }
+            for (Span span : spans.get()) {
+                for (Run run : readModelQueries.runs(span.ref(), span.first(), span.last())) {
+                    effect = effect.and(run, span.first(), span.last());
+                }
+            }
+        }
+        return scopes.isEmpty() ? Optional.empty() : Optional.of(effect);
+    }
+
+    Optional<RecallImpact> of(Scope scope) {
+        return of(List.of(scope));
+    }
+
+    /** The states that the covered items are in. */
+    Set<ItemState> states(List<Scope> scopes) {
+        return scopes.stream()
+                .flatMap(scope -> spans(scope).orElse(List.of()).stream())
+                .flatMap(span -> readModelQueries.runs(span.ref(), span.first(), span.last()).stream())
+                .map(Run::state)
+                .collect(Collectors.toSet());
+    }
+
+    /** The indices of the covered items, by batch. */
+    Map<String, BitSet> indices(Scope scope) {
+        Map<String, BitSet> all = new HashMap<>();
+        for (Span span : spans(scope).orElse(List.of())) {
+            all.computeIfAbsent(span.ref(), ref -> new BitSet()).set(span.first(), span.last() + 1);
+        }
+        return all;
+    }
+
+    private Optional<List<Span>> spans(Scope scope) {
+        if (scope instanceof Scope.OfProduct product) {
+            return readModelQueries
+                    .product(product.product())
+                    .map(known -> readModelQueries.batchesOf(known.id()).stream()
+                            .map(RecallAffectedItemFinder::whole)
+                            .toList());
+        } else if (scope instanceof Scope.OfBatch batch) {
+            return readModelQueries.batch(batch.batch()).map(known -> List.of(whole(known)));
+        } else if (scope instanceof Scope.OfItems some) {
+            return items(some.items());
+        } else if (scope instanceof Scope.OfLot lot) {
+            return recallQueries.findLot(lot.lot()).map(known -> spans(readModelQueries.madeIn(known.id())));
+        }
+        String unit = ((Scope.OfUnit) scope).unit();
+
+        return unitRepository
+                .find(unit)
+                .map(known -> spans(unitRepository.contents(known.id())))
+                .filter(spans -> !spans.isEmpty());
+    }
+
+    private static List<Span> spans(List<ItemRun> runs) {
+        return runs.stream()
+                .map(row -> new Span(row.ref(), row.run().first(), row.run().last()))
+                .toList();
+    }
+
+    private static Span whole(CertifiedBatch batch) {
+        return new Span(batch.ref(), 0, batch.count() - 1);
+    }
+
+    private Optional<List<Span>> items(List<BatchItems> items) {
+        List<Span> spans = new ArrayList<>();
+        for (BatchItems ofBatch : items) {
+            Optional<CertifiedBatch> batch = readModelQueries.batch(ofBatch.batch());
+            for (Ranges.Range range : ofBatch.ranges().ranges()) {
+                if (batch.isEmpty() || range.last() >= batch.get().count()) {
+                    return Optional.empty();
+                }
+                spans.add(new Span(ofBatch.batch(), range.first(), range.last()));
+            }
+        }
+        return Optional.of(spans);
+    }
+}

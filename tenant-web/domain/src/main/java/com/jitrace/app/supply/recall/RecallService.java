@@ -1,0 +1,209 @@
+package com.jitrace.app.supply.recall;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.CanonicalJson;
+import com.jitrace.chain.entry.Json;
+import com.jitrace.chain.entry.Scope;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Requests recalls of a product, a batch of codes, items of a batch, a production lot, a case or a pallet, and the lifting of recalls. One
+ * administrator sees the effect and makes the request, another one decides; only then is it sent to the chain.
+ */
+@ApplicationScoped
+@Allowed(Role.BRAND_ADMIN)
+public class RecallService {
+    public sealed interface Asking permits Asked, NotAsked {}
+
+    /** The request waits for another administrator. */
+    public record Asked(String approvalId, RecallImpact effect) implements Asking {}
+
+    /**
+     * No request was made.
+     *
+     * @param code key of the text that says why
+     */
+    public record NotAsked(String code) implements Asking, Together {}
+
+    /** Result of a request for several recalls at once. */
+    sealed interface Together permits AskedTogether, NotAsked {}
+
+    /** The requests wait for another administrator, who decides on each. */
+    record AskedTogether(List<String> approvalIds) implements Together {}
+
+    static final String BRAND_PARTY = "brandParty";
+    static final String SCOPE = "scope";
+    static final String FURTHER_SCOPES = "furtherScopes";
+    static final String NOTICE = "notice";
+
+    private final UnitOfWork unitOfWork;
+    private final OrganisationDirectory organisationDirectory;
+    private final ReadModelQueries readModelQueries;
+    private final RecalledGoodsNames recalledGoodsNames;
+    private final RecallRequestWriter recallRequestWriter;
+    private final RecallQueries recallQueries;
+    private final UnitRepository unitRepository;
+
+    @Inject
+    RecallService(
+            UnitOfWork unitOfWork,
+            OrganisationDirectory organisationDirectory,
+            ReadModelQueries readModelQueries,
+            RecalledGoodsNames recalledGoodsNames,
+            RecallRequestWriter recallRequestWriter,
+            RecallQueries recallQueries,
+            UnitRepository unitRepository) {
+        this.unitOfWork = unitOfWork;
+        this.organisationDirectory = organisationDirectory;
+        this.readModelQueries = readModelQueries;
+        this.recalledGoodsNames = recalledGoodsNames;
+        this.recallRequestWriter = recallRequestWriter;
+        this.recallQueries = recallQueries;
+        this.unitRepository = unitRepository;
+    }
+
+    /** The effect that a recall with these scopes would have now; empty when this brand has no such goods on the chain. */
+    public Optional<RecallImpact> simulate(List<Scope> scopes) {
+        return unitOfWork.inTransaction(
+                () -> new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries).of(scopes));
+    }
+
+    /**
+     * The production lots with this label, or all that is or was in the case or pallet with this SSCC or id; none when there is no such thing.
+     *
+     * @param product keeps to the lot of this product
+     */
+    public List<Scope> named(String lotOrUnit, Optional<String> product) {
+        return unitOfWork.inTransaction(() -> recalledGoodsNames.named(lotOrUnit.trim(), product));
+    }
+
+    /** Of the scopes that {@link #named} gave, what has to be lifted to end their recall. */
+    public List<Scope> toLift(List<Scope> named) {
+        return unitOfWork.inTransaction(() -> RecallScopeResolver.toLift(
+                named,
+                recallQueries.ownRecalls().stream()
+                        .flatMap(recall -> recall.inForce().stream())
+                        .toList()));
+    }
+
+    /** The GTIN of a product, with which its recall is confirmed; empty when this brand has no such product. */
+    public Optional<String> gtin(String product) {
+        return unitOfWork.inTransaction(() -> recalledGoodsNames.gtin(product));
+    }
+
+    /** Requests one recall of all these scopes; it is called after the first. */
+    public Asking ask(List<Scope> scopes, RecallNotice notice) {
+        return ask("recall", scopes, () -> recallRequestWriter.words(notice));
+    }
+
+    /** Requests recalls for all these scopes and runs the occasion's own writes, all in one transaction. */
+    Together askTogether(List<Scope> scopes, RecallNotice notice, ContentRecallService.Occasion occasion) {
+        SignedIn who = unitOfWork.user();
+        String party = organisationDirectory.brandParty(who.organisation());
+        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
+            Optional<String> refused = occasion.refuse();
+            if (refused.isPresent()) {
+                return new NotAsked(refused.get());
+            }
+            RecallAffectedItemFinder reach =
+                    new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries);
+            List<RecallImpact> effects =
+                    scopes.stream().flatMap(scope -> reach.of(scope).stream()).toList();
+            if (effects.size() < scopes.size()) {
+                return new NotAsked("recall.unknown-goods");
+            }
+            CanonicalJson words = recallRequestWriter.words(notice);
+            List<String> approvals = IntStream.range(0, scopes.size())
+                    .mapToObj(i -> recallRequestWriter.ask(
+                            "recall", scopes.get(i), content(words, party, effects.get(i), scopes.get(i))))
+                    .toList();
+            occasion.asked(approvals);
+            return new AskedTogether(approvals);
+        });
+    }
+
+    private static CanonicalJson content(CanonicalJson words, String party, RecallImpact effect, Scope scope) {
+        return words.with(BRAND_PARTY, party).with("items", effect.items()).with(SCOPE, Scope.write(scope));
+    }
+
+    /** Requests the lifting of a recall. */
+    public Asking askToLift(List<Scope> scopes) {
+        return ask("recall.lift", scopes, () -> CanonicalJson.EMPTY);
+    }
+
+    private Asking ask(String kind, List<Scope> scopes, Supplier<CanonicalJson> words) {
+        SignedIn who = unitOfWork.user();
+        String party = organisationDirectory.brandParty(who.organisation());
+        return unitOfWork.inDatabaseOf(who.organisation(), () -> {
+            Optional<RecallImpact> effect =
+                    new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries).of(scopes);
+            if (effect.isEmpty()) {
+                return new NotAsked("recall.unknown-goods");
+            }
+            CanonicalJson content = content(words.get(), party, effect.get(), scopes.getFirst());
+            if (scopes.size() > 1) {
+                content = content.with(
+                        FURTHER_SCOPES,
+                        new Json.Array(
+                                scopes.stream().skip(1).<Json>map(Scope::write).toList()));
+            }
+            return new Asked(recallRequestWriter.ask(kind, scopes.getFirst(), content), effect.get());
+        });
+    }
+
+    /**
+     * A recall on the chain.
+     *
+     * @param id its index in the log
+     * @param scope the goods for which it is in force, or was if it is lifted
+     */
+    public record Published(
+            long id,
+            Scope scope,
+            String subject,
+            List<String> products,
+            Optional<RecallNotice> notice,
+            long at,
+            boolean lifted) {}
+
+    /** @param kind recall or recall.lift */
+    public record Requested(String kind, String subject, List<String> products, String by, long at) {}
+
+    /** The requests for a recall, or for its end, that wait for a second administrator; newest first. */
+    public List<Requested> waiting() {
+        return recallRequestWriter.waiting();
+    }
+
+    /** The brand's recalls, newest first. */
+    public List<Published> published() {
+        return unitOfWork.inTransaction(() -> recallQueries.ownRecalls().reversed().stream()
+                .map(recall -> published(recall))
+                .toList());
+    }
+
+    private Published published(OwnRecall recall) {
+        List<RecallFlag> flags = recall.original();
+        List<RecallFlag> inForce = recall.inForce();
+        Scope scope = RecalledGoodsNames.scope(inForce.isEmpty() ? flags : inForce);
+        return new Published(
+                flags.getFirst().leafIndex(),
+                scope,
+                recalledGoodsNames.subject(scope),
+                recallQueries.names(List.of(scope)),
+                recallRequestWriter.notice(flags.getFirst().doc()),
+                flags.getFirst().blockTime(),
+                inForce.isEmpty());
+    }
+}

@@ -1,0 +1,108 @@
+package com.jitrace.app.supply.recall;
+
+import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Scope;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Names recalled goods. */
+@Dependent
+class RecalledGoodsNames {
+    private static final int SUBJECT_CHARACTERS_MAX = 100;
+
+    private final LotRepository lotRepository;
+    private final UnitLabelRepository unitLabelRepository;
+    private final ProductRepository productRepository;
+    private final RecallScopeResolver recallScopeResolver;
+    private final BatchQueries batchQueries;
+
+    @Inject
+    RecalledGoodsNames(
+            LotRepository lotRepository,
+            UnitLabelRepository unitLabelRepository,
+            ProductRepository productRepository,
+            RecallScopeResolver recallScopeResolver,
+            BatchQueries batchQueries) {
+
+        this.lotRepository = lotRepository;
+        this.unitLabelRepository = unitLabelRepository;
+        this.productRepository = productRepository;
+        this.recallScopeResolver = recallScopeResolver;
+        this.batchQueries = batchQueries;
+    }
+
+    /** The goods of one entry's flags. An entry has several flags only when it names items. */
+    static Scope scope(List<RecallFlag> flags) {
+        RecallFlag.Target first = flags.getFirst().target();
+        return switch (first.scope()) {
+            case "product" -> new Scope.OfProduct(first.target());
+            case "batch" -> new Scope.OfBatch(first.target());
+            case "lot" -> new Scope.OfLot(first.target());
+            case "unit" -> new Scope.OfUnit(first.target());
+            default ->
+                new Scope.OfItems(new Selection.OfRanges(flags.stream()
+                                .map(RecallFlag::target)
+                                .map(items -> new Selection.Range(items.target(), items.first(), items.last()))
+                                .toList())
+                        .items());
+        };
+    }
+
+    /** The goods in words for pages, where items are counted from 1. */
+    String subject(Scope scope) {
+        if (scope instanceof Scope.OfProduct product) {
+            return productRepository.find(product.product()).map(Product::name).orElse(product.product());
+        } else if (scope instanceof Scope.OfLot lot) {
+            return lotRepository.label(lot.lot()).orElse(lot.lot());
+        } else if (scope instanceof Scope.OfUnit unit) {
+            return unitLabelRepository.sscc(unit.unit()).orElse(unit.unit());
+        } else if (scope instanceof Scope.OfItems some) {
+            List<String> parts = some.items().stream()
+                    .map(one -> one.batch() + " "
+                            + one.ranges().ranges().stream()
+                                    .map(RecalledGoodsNames::counted)
+                                    .collect(Collectors.joining(",")))
+                    .toList();
+            String all = String.join(", ", parts);
+            return all.length() <= SUBJECT_CHARACTERS_MAX ? all : all.substring(0, SUBJECT_CHARACTERS_MAX - 1) + "…";
+        }
+        return ((Scope.OfBatch) scope).batch();
+    }
+
+    private static String counted(Ranges.Range range) {
+        int first = range.first() + 1;
+        return range.count() == 1 ? String.valueOf(first) : first + "–" + (range.last() + 1);
+    }
+
+    /**
+     * The lots with this label, of all products or of one; otherwise the unit with this SSCC or id, and the items that were in it and have left it.
+     */
+    List<Scope> named(String label, Optional<String> product) {
+        List<Scope> found = lotRepository.labelled(label).stream()
+                .filter(lot -> product.map(lot.productId()::equals).orElse(true))
+                .filter(lot -> batchQueries.findLot(lot.id()).isPresent())
+                .<Scope>map(lot -> new Scope.OfLot(lot.id()))
+                .toList();
+        return found.isEmpty()
+                ? unitLabelRepository
+                        .unit(label)
+                        .map(unit -> recallScopeResolver.ofUnit(unit))
+                        .orElse(List.of())
+                : found;
+    }
+
+    /** The GTIN of a product; empty when the brand has none with this id. */
+    Optional<String> gtin(String product) {
+        return productRepository.find(product).map(Product::gtin);
+    }
+}

@@ -1,0 +1,144 @@
+package com.jitrace.app.supply.recalllist;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.goods.adoption.AdoptionQueries;
+import com.jitrace.app.goods.code.CodeBatchRepository;
+import com.jitrace.app.goods.code.CodeRevealService;
+import com.jitrace.app.goods.code.CodeRevealService.CodePurpose;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ReadModelCursor;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RecalledItemQueries;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+
+/** Finds a brand's recalled codes. Thousands of tills ask every minute, so the result is kept until the record changes. */
+@ApplicationScoped
+class RecalledCodeFinder {
+    private static final int FILTER_ITEMS_MAX = 1_000_000;
+    private static final long KEPT_BYTES_MAX = 32L << 20;
+    private static final int ENTRY_BYTES_MIN = 4_096;
+
+    /** A recall or its lifting shows at once. Goods that join a recalled lot or unit show within this time. */
+    private static final Duration MOVEMENTS_SHOW_WITHIN = Duration.ofMinutes(1);
+
+    /**
+     * @param batches recalled as a whole
+     * @param unlisted batches with recalled items that the filter has no room for
+     * @param items those in the filter, by batch
+     */
+    record Snapshot(
+            ReadModelCursor cursor,
+            long readAt,
+            List<String> batches,
+            List<String> unlisted,
+            Map<String, BitSet> items,
+            CodeFilter filter) {
+        int bytes() {
+            return ENTRY_BYTES_MIN
+                    + filter.size()
+                    + items.values().stream()
+                            .mapToInt(some -> some.size() / Byte.SIZE)
+                            .sum();
+        }
+    }
+
+    private final Cache<OrganisationId, Snapshot> kept = Caffeine.newBuilder()
+            .maximumWeight(KEPT_BYTES_MAX)
+            .weigher((OrganisationId brand, Snapshot snapshot) -> snapshot.bytes())
+            .executor(Runnable::run)
+            .build();
+    private final Databases databases;
+    private final ReadModelQueries readModelQueries;
+    private final CodeRevealService codeRevealService;
+    private final Clock clock;
+    private final AdoptionQueries adoptionQueries;
+    private final CodeBatchRepository codeBatchRepository;
+    private final RecalledItemQueries recalledItemQueries;
+
+    @Inject
+    RecalledCodeFinder(
+            Databases databases,
+            ReadModelQueries readModelQueries,
+            CodeRevealService codeRevealService,
+            Clock clock,
+            AdoptionQueries adoptionQueries,
+            CodeBatchRepository codeBatchRepository,
+            RecalledItemQueries recalledItemQueries) {
+        this.databases = databases;
+        this.readModelQueries = readModelQueries;
+        this.codeRevealService = codeRevealService;
+        this.clock = clock;
+        this.adoptionQueries = adoptionQueries;
+        this.codeBatchRepository = codeBatchRepository;
+        this.recalledItemQueries = recalledItemQueries;
+    }
+
+    Snapshot of(OrganisationId brand) {
+        ReadModelCursor now = databases.readOnly(brand, readModelQueries::cursor);
+        return kept.asMap()
+                .compute(
+                        brand,
+                        (key, old) -> old != null && isCurrent(old, now)
+                                ? old
+                                : databases.inTransaction(brand, () -> read(brand, Optional.ofNullable(old))));
+    }
+
+    private boolean isCurrent(Snapshot old, ReadModelCursor now) {
+        return old.cursor().height() == now.height()
+                || (old.cursor().rightsHeight() == now.rightsHeight()
+                        && clock.millis() - old.readAt() < MOVEMENTS_SHOW_WITHIN.toMillis());
+    }
+
+    private Snapshot read(OrganisationId brand, Optional<Snapshot> old) {
+        ReadModelCursor cursor = readModelQueries.cursor();
+        Map<String, Long> sizes = codeBatchRepository.countsByRef();
+        List<String> batches = new ArrayList<>();
+        List<String> unlisted = new ArrayList<>();
+        Map<String, BitSet> items = new TreeMap<>();
+        Set<String> adopted = adoptionQueries.batches();
+        int room = FILTER_ITEMS_MAX;
+        for (Map.Entry<String, BitSet> batch :
+                new TreeMap<>(recalledItemQueries.of(List.copyOf(sizes.keySet()))).entrySet()) {
+            // a serial does not begin with its batch, so it is listed beside its code
+            int count = batch.getValue().cardinality() * (adopted.contains(batch.getKey()) ? 2 : 1);
+            if (!adopted.contains(batch.getKey()) && count == sizes.getOrDefault(batch.getKey(), 0L)) {
+                batches.add(batch.getKey());
+            } else if (count > room) {
+                unlisted.add(batch.getKey());
+            } else {
+                items.put(batch.getKey(), batch.getValue());
+                room -= count;
+            }
+        }
+        CodeFilter filter = old.filter(before -> before.items().equals(items))
+                .map(Snapshot::filter)
+                .orElseGet(() -> filter(brand, items));
+        return new Snapshot(cursor, clock.millis(), batches, unlisted, items, filter);
+    }
+
+    private CodeFilter filter(OrganisationId brand, Map<String, BitSet> items) {
+        LongStream.Builder hashes = LongStream.builder();
+        items.forEach((ref, indexes) -> {
+            CodeRevealService.RevealedCodes codes =
+                    codeRevealService.openOwn(brand, CodePurpose.RECALL_FILTER, ref, indexes.cardinality());
+            indexes.stream().forEach(index -> {
+                hashes.add(CodeFilter.hash(codes.code(index)));
+                codes.serial(index).ifPresent(serial -> hashes.add(CodeFilter.hash(serial.name())));
+            });
+        });
+        return new CodeFilter(hashes.build().toArray());
+    }
+}

@@ -1,0 +1,207 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.supply.decision.PartItem;
+import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.decision.SpecificationDeviation;
+import com.jitrace.app.supply.hold.BlockedPartFinder;
+import com.jitrace.app.supply.hold.PartObstacles;
+import com.jitrace.app.supply.part.PartDrawRepository;
+import com.jitrace.app.supply.part.RecordFactQueries;
+import com.jitrace.app.sync.readmodel.CertifiedBatch;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.PartOriginQueries;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads what the chain, the holds and the makers' records say of parts. The number of queries grows with the batches, not with the parts. */
+final class CertifiedPartReader {
+
+    private record Question(String party, String act, String product, String region, long time) {}
+
+    private final ReadModelQueries readModelQueries;
+    private final SupplierAuthorisation authority;
+    private final long now;
+    private final BlockedPartFinder blocked;
+    private final RecordFactQueries records;
+    private final PartDrawRepository partDrawRepository;
+    private final PartOriginQueries partOriginQueries;
+    private final UnitRepository unitRepository;
+    private final Map<Question, Boolean> authorised = new HashMap<>();
+
+    CertifiedPartReader(
+            BlockedPartFinder.Factory blockedPartsFactory,
+            PartDrawRepository partDrawRepository,
+            RecordFactQueries.Factory recordFactQueriesFactory,
+            PartOriginQueries partOriginQueries,
+            UnitRepository unitRepository,
+            ReadModelQueries readModelQueries,
+            SupplierAuthorisation authority,
+            long now) {
+        this.partDrawRepository = partDrawRepository;
+        this.partOriginQueries = partOriginQueries;
+        this.unitRepository = unitRepository;
+
+        this.readModelQueries = readModelQueries;
+        this.authority = authority;
+        this.now = now;
+        this.blocked = blockedPartsFactory.create(readModelQueries);
+        this.records = recordFactQueriesFactory.create();
+    }
+
+    /** The parts of these runs, which ascend; none when the batch is not this organisation's. */
+    List<GatePartFacts> of(String ref, List<Run> runs) {
+        Optional<CertifiedBatch> certified = readModelQueries.batch(ref);
+        if (certified.isEmpty()) {
+            return List.of();
+        }
+        Batch batch = new Batch(
+                ref,
+                certified.get().productId(),
+                new Run.Span(runs.getFirst().first(), runs.getLast().last()),
+                runs);
+        return runs.stream()
+                .filter(run -> !run.state().status().isEmpty())
+                .flatMap(batch::parts)
+                .toList();
+    }
+
+    private boolean may(Question question) {
+        return authorised.computeIfAbsent(
+                question, one -> authority.at(one.party(), one.act(), one.product(), one.region(), one.time()));
+    }
+
+    /** What is read once for the parts of one batch. */
+    private final class Batch {
+        private final String ref;
+        private final String product;
+        private final PartObstacles obstacles;
+        private final boolean approved;
+        private final BitSet wanted = new BitSet();
+        private final Map<Integer, PartOriginQueries.Making> makings = new HashMap<>();
+        private final Map<Integer, RecordFactQueries.RecordFacts> recorded = new HashMap<>();
+
+        Batch(String ref, String product, Run.Span span, List<Run> runs) {
+            this.ref = ref;
+            this.product = product;
+            this.approved = !partDrawRepository.isFromWithdrawnSource(ref);
+            this.obstacles = blocked.obstacles(product, ref, span, now, "");
+            runs.forEach(run -> wanted.set(run.first(), run.last() + 1));
+            partOriginQueries
+                    .makings(ref, span.first(), span.last())
+                    .forEach(made ->
+                            within(made.first(), made.last()).forEach(index -> makings.putIfAbsent(index, made)));
+            records.of(ref, span)
+                    .forEach(record -> within(
+                                    record.items().first(), record.items().last())
+                            .forEach(index -> recorded.put(index, record)));
+        }
+
+        private IntStream within(int first, int last) {
+            return IntStream.iterate(
+                    wanted.nextSetBit(first),
+                    index -> index >= 0 && index <= last,
+                    index -> wanted.nextSetBit(index + 1));
+        }
+
+        Stream<GatePartFacts> parts(Run run) {
+            ItemState state = run.state();
+            List<String> units = unitRepository.around(state.unit()).stream()
+                    .map(PackedUnit::id)
+                    .toList();
+            String sender = authority.self().isOwn(state.custodian()) ? "" : state.custodian();
+            return IntStream.rangeClosed(run.first(), run.last()).mapToObj(index -> {
+                Optional<RecordFactQueries.RecordFacts> record = Optional.ofNullable(recorded.get(index));
+                Optional<String> enteredFor = record.flatMap(RecordFactQueries.RecordFacts::enteredFor);
+                return new GatePartFacts(
+                        new PartItem(product, ref, index),
+                        record.map(RecordFactQueries.RecordFacts::lot)
+                                .filter(lot -> !lot.isEmpty())
+                                .orElse(state.lot()),
+                        enteredFor.filter(maker -> sender.isEmpty()).orElse(sender),
+                        units.isEmpty() ? "" : units.getLast(),
+                        facts(index, state, warnings(run, index), enteredFor),
+                        PartStanding.UNSEEN.and(record.stream()
+                                .flatMap(one -> one.deviations().stream())
+                                .map(one -> new SpecificationDeviation(true, one))
+                                .toList()),
+                        enteredFor.isPresent());
+            });
+        }
+
+        private ScanFacts.Warnings warnings(Run run, int index) {
+            Set<PartObstacles.Obstacle> found = obstacles.of(run, index);
+            return new ScanFacts.Warnings(
+                    found.contains(PartObstacles.Obstacle.RECALLED)
+                            || found.contains(PartObstacles.Obstacle.RECALLED_INSIDE),
+                    found.contains(PartObstacles.Obstacle.HELD) || found.contains(PartObstacles.Obstacle.HELD_INSIDE),
+                    obstacles.expiry(run.state()),
+                    List.of());
+        }
+
+        /** @param enteredFor is judged in place of the manufacturer, which has signed for it */
+        private ScanFacts.Known facts(
+                int index, ItemState state, ScanFacts.Warnings warnings, Optional<String> enteredFor) {
+            PartOriginQueries.Making made = Optional.ofNullable(makings.get(index))
+                    .map(signed -> enteredFor.map(signed::by).orElse(signed))
+                    .orElse(null);
+            return new ScanFacts.Known(
+                    product,
+                    PartFactCollector.whereabouts(authority.self(), state),
+                    made != null && may(new Question(made.author(), made.act(), product, made.region(), made.time())),
+                    made != null
+                            && approved
+                            && may(new Question(made.author(), made.act(), product, "", now))
+                            && (state.addressee().isEmpty()
+                                    || may(new Question(state.custodian(), "ship", product, "", now))),
+                    warnings);
+        }
+    }
+
+    /** Holds what each {@link CertifiedPartReader} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final BlockedPartFinder.Factory blockedPartsFactory;
+        private final PartDrawRepository partDrawRepository;
+        private final RecordFactQueries.Factory recordFactQueriesFactory;
+        private final PartOriginQueries partOriginQueries;
+        private final UnitRepository unitRepository;
+
+        @Inject
+        Factory(
+                BlockedPartFinder.Factory blockedPartsFactory,
+                PartDrawRepository partDrawRepository,
+                RecordFactQueries.Factory recordFactQueriesFactory,
+                PartOriginQueries partOriginQueries,
+                UnitRepository unitRepository) {
+            this.blockedPartsFactory = blockedPartsFactory;
+            this.partDrawRepository = partDrawRepository;
+            this.recordFactQueriesFactory = recordFactQueriesFactory;
+            this.partOriginQueries = partOriginQueries;
+            this.unitRepository = unitRepository;
+        }
+
+        CertifiedPartReader create(ReadModelQueries readModelQueries, SupplierAuthorisation authority, long now) {
+            return new CertifiedPartReader(
+                    blockedPartsFactory,
+                    partDrawRepository,
+                    recordFactQueriesFactory,
+                    partOriginQueries,
+                    unitRepository,
+                    readModelQueries,
+                    authority,
+                    now);
+        }
+    }
+}

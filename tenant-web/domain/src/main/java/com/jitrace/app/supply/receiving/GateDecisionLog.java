@@ -1,0 +1,142 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.IdGenerator;
+import com.jitrace.app.supply.decision.GateArrival;
+import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.PartState;
+import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.sync.document.DocumentRepository;
+import com.jitrace.app.sync.outbox.Outbox;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Observe;
+import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.Receive;
+import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.Statement;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Stores decisions in the transaction that takes them: the row, its document, and the entry for the chain, which is a receipt for accepted parts and
+ * an observation for all others.
+ */
+@ApplicationScoped
+class GateDecisionLog {
+
+    /** A decision to be stored, with the parts as it leaves them. */
+    record Entry(
+            DecisionRecord.Scan scan,
+            Optional<? extends GateArrival> arrival,
+            GateDecision decision,
+            List<GatePartFacts> parts,
+            String words,
+            String overrules) {
+        boolean is(GateRefusalReason reason) {
+            return decision.reasons().contains(reason);
+        }
+    }
+
+    private final Outbox outbox;
+    private final Clock clock;
+    private final DocumentRepository documentRepository;
+    private final IdGenerator idGenerator;
+    private final GateMemoryRepository gateMemoryRepository;
+    private final GateScanRepository gateScanRepository;
+
+    @Inject
+    GateDecisionLog(
+            Outbox outbox,
+            Clock clock,
+            DocumentRepository documentRepository,
+            IdGenerator idGenerator,
+            GateMemoryRepository gateMemoryRepository,
+            GateScanRepository gateScanRepository) {
+        this.outbox = outbox;
+        this.clock = clock;
+        this.documentRepository = documentRepository;
+        this.idGenerator = idGenerator;
+        this.gateMemoryRepository = gateMemoryRepository;
+        this.gateScanRepository = gateScanRepository;
+    }
+
+    /**
+     * Stores a decision.
+     *
+     * @param gate locked by this transaction
+     * @param brandParty the organisation's own party, which signs
+     */
+    GateScan enter(ReceivingGate gate, String brandParty, SignedIn who, Entry entry) {
+        DecisionRecord verdict = new DecisionRecord(
+                idGenerator.next(),
+                gate.id(),
+                gate.decisions() + 1,
+                entry.scan(),
+                entry.arrival(),
+                entry.decision(),
+                entry.words(),
+                Optional.of(entry.overrules()).filter(id -> !id.isEmpty()),
+                clock.millis(),
+                who);
+        String doc = documentRepository.storeDocument(GateScan.document(verdict, gate.lastDoc()));
+        Details details = Details.none()
+                .withAt(entry.scan().at())
+                .withPlace(Place.of(gate.region()))
+                .withDoc(doc);
+        long row = 0;
+        // a part that waits for its record is not refused, so its journey stays clean
+        if (entry.arrival().isPresent()
+                && !entry.decision().awaitsRecord()
+                && !gateScanRepository.isObserved(verdict, entry.arrival().get())) {
+            row = outbox.addUnhurried(brandParty, subject(entry), who, statements(entry, brandParty, details));
+        }
+        GateScan scan = new GateScan(verdict, doc, row);
+        gateScanRepository.insert(scan);
+        gate.decided(doc);
+        gateMemoryRepository.keep(scan, entry.parts());
+        return scan;
+    }
+
+    /** The scan of a decision that a person takes about something that was scanned before. */
+    DecisionRecord.Scan later(String seen, String measured) {
+        return new DecisionRecord.Scan(idGenerator.next(), seen, measured, clock.millis());
+    }
+
+    private static String subject(Entry entry) {
+        if (entry.is(GateRefusalReason.SENT_BACK)) {
+            return "ship";
+        }
+        return entry.decision().isAccepted() || entry.is(GateRefusalReason.OPENED) ? "receive" : "observe";
+    }
+
+    /**
+     * The chain has no refusal of a shipment, and receives a unit only as a whole. So goods that go back are received and shipped in one batch, and
+     * parts that stay at the gate when their unit is opened are shipped to this organisation itself: at no block are they in its stock.
+     */
+    private static List<? extends Statement> statements(Entry entry, String brandParty, Details details) {
+        Goods goods = entry.arrival().orElseThrow().goods();
+        Receive receipt = new Receive(goods, details);
+        if (entry.is(GateRefusalReason.SENT_BACK)) {
+            GatePartFacts first = entry.parts().getFirst();
+            return first.isArriving()
+                    ? List.of(receipt, new Ship(goods, first.sender(), details))
+                    : List.of(new Ship(GatePartFacts.goods(entry.parts()), first.sender(), details));
+        }
+        if (entry.decision().isAccepted() || entry.is(GateRefusalReason.OPENED)) {
+            List<GatePartFacts> staying = entry.parts().stream()
+                    .filter(part -> part.standing().state() != PartState.IN)
+                    .toList();
+            return staying.isEmpty()
+                    ? List.of(receipt)
+                    : List.of(receipt, new Ship(GatePartFacts.goods(staying), brandParty, details));
+        }
+        return entry.decision().reasons().stream()
+                .map(reason -> new Observe(goods, reason.onChain(), details))
+                .toList();
+    }
+}

@@ -1,0 +1,269 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.approval.ApprovalHandler;
+import com.jitrace.app.organisation.approval.ApprovalQuestion;
+import com.jitrace.app.organisation.approval.ApprovalRequest;
+import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.PartItem;
+import com.jitrace.app.supply.decision.PartState;
+import com.jitrace.app.supply.decision.SpecificationDeviation;
+import com.jitrace.app.supply.gate.GatePartRepository;
+import com.jitrace.app.supply.gate.ReceivingGate;
+import com.jitrace.app.supply.gate.ReceivingGateRepository;
+import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.chain.block.Executed;
+import com.jitrace.chain.entry.Act;
+import com.jitrace.chain.entry.CanonicalJson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+
+/**
+ * Lets a part in that a gate did not accept: one user requests it with a reason, and an administrator decides who neither requested nor scanned it.
+ * Only some reasons can be overruled, never those that come from the code, the chain or an authorisation.
+ */
+@ApplicationScoped
+public class GateOverrideService implements ApprovalHandler {
+    static final String KIND = "receiving.override";
+    private static final int FINDINGS_SHOWN_MAX = 5;
+
+    public sealed interface Asking permits Asked, NotAsked {}
+
+    /** The request waits for an administrator. */
+    public record Asked(String approvalId) implements Asking {}
+
+    /**
+     * No request was made.
+     *
+     * @param code key of the text that says why
+     */
+    public record NotAsked(String code) implements Asking {}
+
+    private final Databases databases;
+    private final PartFactCollector partFactCollector;
+    private final GateDecisionLog gateDecisionLog;
+    private final ApprovalService approvalService;
+    private final CurrentUser user;
+    private final ProductRepository productRepository;
+    private final GatePartRepository gatePartRepository;
+    private final ReceivingGateRepository receivingGateRepository;
+    private final ReceivingQueries receivingQueries;
+    private final GateScanRepository gateScanRepository;
+
+    @Inject
+    GateOverrideService(
+            Databases databases,
+            PartFactCollector partFactCollector,
+            GateDecisionLog gateDecisionLog,
+            ApprovalService approvalService,
+            CurrentUser user,
+            ProductRepository productRepository,
+            GatePartRepository gatePartRepository,
+            ReceivingGateRepository receivingGateRepository,
+            ReceivingQueries receivingQueries,
+            GateScanRepository gateScanRepository) {
+        this.databases = databases;
+        this.partFactCollector = partFactCollector;
+        this.gateDecisionLog = gateDecisionLog;
+        this.approvalService = approvalService;
+        this.user = user;
+        this.productRepository = productRepository;
+        this.gatePartRepository = gatePartRepository;
+        this.receivingGateRepository = receivingGateRepository;
+        this.receivingQueries = receivingQueries;
+        this.gateScanRepository = gateScanRepository;
+    }
+
+    /**
+     * Requests that the part of a decision is let in.
+     *
+     * @param words the reason, 1 to 300 characters
+     */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+    public Asking ask(String scan, String words) {
+        if (!isReason(words)) {
+            return new NotAsked("receiving.words");
+        }
+        SignedIn who = user.required();
+        OwnParties self = partFactCollector.self(who.organisation());
+        return databases.inTransaction(who.organisation(), () -> {
+            GateScan found = gateScanRepository.find(scan).orElse(null);
+            if (found == null) {
+                return new NotAsked("receiving.no-scan");
+            }
+            Optional<String> trouble = trouble(self, found);
+            if (trouble.isPresent()) {
+                return new NotAsked(trouble.get());
+            }
+            PartItem item = found.item().orElseThrow();
+            CanonicalJson content = CanonicalJson.EMPTY
+                    .with("brandParty", self.brandParty())
+                    .with("parties", List.copyOf(self.parties()))
+                    .with("scan", scan)
+                    .with("words", words.strip())
+                    .with(ApprovalRequest.WRONG, wrong(self, item));
+            String subject = item.ref() + "/" + item.index();
+            return new Asked(approvalService
+                    .ask(new ApprovalQuestion(KIND, subject, content))
+                    .id());
+        });
+    }
+
+    /** The same for a part (ref/index) that came out of an opened unit, and so has no decision of its own: its gate judges it first. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+    public Asking askForPart(String goods, String words) {
+        Matcher name = GateClearingService.PART.matcher(goods);
+        if (!isReason(words) || !name.matches()) {
+            return new NotAsked(name.matches() ? "receiving.words" : "receiving.no-scan");
+        }
+        OwnParties self = partFactCollector.self(user.required().organisation());
+        Optional<GateScan> judged = databases.inTransaction(self.organisation(), () -> {
+            receivingGateRepository.lockAll();
+            return partFactCollector
+                    .now(self, name.group(1), Integer.parseInt(name.group(2)))
+                    .filter(part -> part.standing().state() == PartState.ASIDE)
+                    .flatMap(part -> judge(self, part));
+        });
+        return judged.map(scan -> ask(scan.id(), words)).orElseGet(() -> new NotAsked("receiving.override-old"));
+    }
+
+    /** Stores the gate's decision about a part that lies there, if a second person can overrule it. */
+    private Optional<GateScan> judge(OwnParties self, GatePartFacts part) {
+        String gate =
+                gateScanRepository.find(part.standing().scan()).orElseThrow().gateId();
+        GateDecision decision = part.decision(gatePartRepository.expectation(gate));
+        return receivingQueries
+                .lockGate(gate)
+                .filter(open -> decision.isOverridable())
+                .map(open -> gateDecisionLog.enter(
+                        open,
+                        self.brandParty(),
+                        user.required(),
+                        new GateDecisionLog.Entry(
+                                gateDecisionLog.later(
+                                        part.item().ref() + "/" + part.item().index(), ""),
+                                Optional.of(part.item()),
+                                decision,
+                                List.of(part.becomes(PartState.ASIDE, decision.reasons())),
+                                "",
+                                "")));
+    }
+
+    private static boolean isReason(String words) {
+        return !words.isBlank() && words.length() <= DecisionRecord.WORDS_CHARACTERS_MAX;
+    }
+
+    /** For the second person, in no language: the part number, and each deviating value with the specified one. */
+    private String wrong(OwnParties self, PartItem item) {
+        String values =
+                partFactCollector.now(self, item.ref(), item.index()).orElseThrow().standing().findings().stream()
+                        .map(SpecificationDeviation::deviation)
+                        .map(one ->
+                                one.name() + " " + (one.found().isEmpty() ? "–" : Characteristic.asDrawn(one.found()))
+                                        + " (" + Characteristic.asDrawn(one.expected()) + ")")
+                        .distinct()
+                        .limit(FINDINGS_SHOWN_MAX)
+                        .collect(Collectors.joining("; "));
+        String name = String.join("", productRepository.nameOf(item.product()));
+        return values.isEmpty() ? name : name + ", " + values;
+    }
+
+    /** Key of a text that says why this decision cannot be overruled now; empty when it can. */
+    private Optional<String> trouble(OwnParties self, GateScan scan) {
+        if (scan.item().isEmpty() || !scan.judged().isOverridable()) {
+            return Optional.of("receiving.override-never");
+        }
+        PartItem item = scan.item().get();
+        GatePartFacts part =
+                partFactCollector.now(self, item.ref(), item.index()).orElseThrow();
+        List<GateRefusalReason> now =
+                part.decision(gatePartRepository.expectation(scan.gateId())).reasons();
+        if (part.standing().state() != PartState.ASIDE) {
+            return Optional.of("receiving.override-old");
+        }
+        if (!now.stream().allMatch(GateRefusalReason::isOverridable)) {
+            return Optional.of("receiving.override-never");
+        }
+        // a further scan with the same answer leaves the request valid; a new reason does not
+        return scan.reasons().containsAll(now) ? Optional.empty() : Optional.of("receiving.override-old");
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    /** It concerns one part, and the line waits. */
+    @Override
+    public boolean needsRecentFactor() {
+        return false;
+    }
+
+    @Override
+    public Set<Role> deciders() {
+        return Set.of(Role.BRAND_ADMIN);
+    }
+
+    /** A second person cannot overrule a rule for movements. */
+    @Override
+    public Optional<Hindered> check(SignedIn decider, ApprovalRequest request) {
+        OwnParties self = partFactCollector.self(decider.organisation());
+        Optional<GateMovement> receipt = databases.inTransaction(self.organisation(), () -> {
+            GateScan scan =
+                    gateScanRepository.find(request.content().text("scan")).orElseThrow();
+            PartItem item = scan.item().orElseThrow();
+            List<GatePartFacts> part = partFactCollector.certified(self, item.ref(), item.index());
+            return receivingQueries.movementAt(scan.gateId(), Act.RECEIVE, item.goods(), part);
+        });
+        return receipt.flatMap(one -> partFactCollector.refusal(self.organisation(), one))
+                .map(refusal -> new Hindered(refusal.code(), refusal.textArguments()));
+    }
+
+    @Override
+    public Execution execute(SignedIn decider, ApprovalRequest request) {
+        CanonicalJson content = request.content();
+        OwnParties self = new OwnParties(
+                decider.organisation(), content.text("brandParty"), new HashSet<>(content.texts("parties")));
+        receivingGateRepository.lockAll();
+        GateScan scan = gateScanRepository.find(content.text("scan")).orElseThrow();
+        Optional<ReceivingGate> gate = receivingQueries.lockGate(scan.gateId());
+        if (gate.isEmpty()) {
+            return new Hindered("receiving.no-gate", "");
+        }
+        if (scan.decidedBy().equals(decider.accountId())) {
+            return new Hindered("receiving.override-own", "");
+        }
+        Optional<String> trouble = trouble(self, scan);
+        if (trouble.isPresent()) {
+            return new Hindered(trouble.get(), "");
+        }
+        PartItem item = scan.item().orElseThrow();
+        GatePartFacts part =
+                partFactCollector.now(self, item.ref(), item.index()).orElseThrow();
+        GateScan entered = gateDecisionLog.enter(
+                gate.get(),
+                self.brandParty(),
+                decider,
+                new GateDecisionLog.Entry(
+                        gateDecisionLog.later(scan.seen(), scan.measured()),
+                        scan.item(),
+                        GateDecision.because(List.of()),
+                        List.of(part.becomes(PartState.IN, List.of())),
+                        content.text("words"),
+                        scan.id()));
+        return new Executed("submission:" + entered.outboxId());
+    }
+}

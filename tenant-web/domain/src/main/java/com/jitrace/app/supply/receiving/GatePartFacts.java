@@ -1,0 +1,92 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.supply.decision.GateDecision;
+import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.PartItem;
+import com.jitrace.app.supply.decision.PartState;
+import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.gate.GatePartNumbers;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Ranges;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * One part with all that a gate decides by: the chain's facts, its maker's values and earlier decisions.
+ *
+ * @param lot by which the sample is counted: the one that its maker wrote, else the chain's, else ""
+ * @param sender the party that shipped it here, or "" when that is not known
+ * @param unit the outermost unit around it, or ""
+ * @param entered whether this organisation has signed its record for its supplier
+ */
+record GatePartFacts(
+        PartItem item,
+        String lot,
+        String sender,
+        String unit,
+        ScanFacts.Known facts,
+        PartStanding standing,
+        boolean entered) {
+    /** The facts with the lasting reasons; those say nothing about a part that is in. */
+    ScanFacts.Known allFacts() {
+        return facts.where().isPastTheGate() ? facts : facts.with(standing.lasting());
+    }
+
+    GateDecision decision(GatePartNumbers expected) {
+        return GateDecision.of(allFacts(), expected);
+    }
+
+    /** The reasons against it when it arrives with its unit. */
+    List<GateRefusalReason> ownReasons(GatePartNumbers expected) {
+        return decision(expected).reasons().stream()
+                .filter(reason -> reason != GateRefusalReason.IN_UNIT)
+                .toList();
+    }
+
+    boolean isArriving() {
+        return facts.where() == ScanFacts.Whereabouts.ARRIVING
+                || facts.where() == ScanFacts.Whereabouts.ARRIVING_IN_UNIT;
+    }
+
+    /** False once a gate has decided about its present delivery. */
+    boolean isUndecided() {
+        return !facts.where().isPastTheGate()
+                && (standing.state() == PartState.UNSEEN || standing.state() == PartState.RETURNED);
+    }
+
+    GatePartFacts with(PartStanding next) {
+        return new GatePartFacts(item, lot, sender, unit, facts, next, entered);
+    }
+
+    GatePartFacts loose() {
+        return new GatePartFacts(item, lot, sender, "", facts, standing, entered);
+    }
+
+    /** A part that comes in leaves its findings behind: a person has answered for them. */
+    GatePartFacts becomes(PartState state, List<GateRefusalReason> reasons) {
+        return with(new PartStanding(
+                state,
+                reasons,
+                standing.sample(),
+                state == PartState.IN ? List.of() : standing.findings(),
+                standing.scan()));
+    }
+
+    /** The parts as an entry names them. */
+    static Goods goods(List<GatePartFacts> parts) {
+        return new Goods.Loose(parts.stream()
+                .map(GatePartFacts::item)
+                .collect(Collectors.groupingBy(PartItem::ref, TreeMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(batch -> new BatchItems(
+                        batch.getKey(),
+                        Ranges.ofIndices(batch.getValue().stream()
+                                .mapToInt(PartItem::index)
+                                .sorted()
+                                .toArray())))
+                .toList());
+    }
+}

@@ -1,0 +1,167 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.movement.MovementRules;
+import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.supply.decision.PartItem;
+import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.part.MakerQueries;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RightsCache;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Collects what the chain and the organisation know of a part. */
+@ApplicationScoped
+class PartFactCollector {
+    private static final Set<String> ENDED = Set.of(ItemState.CANCELLED, ItemState.DESTROYED);
+
+    /** Most part numbers of a unit that an answer names. */
+    private static final int NAMES_MAX = 5;
+
+    private final ProductCatalogue productCatalogue;
+    private final OrganisationDirectory organisationDirectory;
+    private final ReadModelQueries readModelQueries;
+    private final RightsCache rightsCache;
+    private final MovementRules rules;
+    private final Clock clock;
+    private final MakerQueries makerQueries;
+    private final CertifiedPartReader.Factory certifiedPartsFactory;
+    private final GateMemoryRepository gateMemoryRepository;
+
+    @Inject
+    PartFactCollector(
+            OrganisationDirectory organisationDirectory,
+            ReadModelQueries readModelQueries,
+            RightsCache rightsCache,
+            MovementRules rules,
+            ProductCatalogue productCatalogue,
+            Clock clock,
+            MakerQueries makerQueries,
+            CertifiedPartReader.Factory certifiedPartsFactory,
+            GateMemoryRepository gateMemoryRepository) {
+        this.productCatalogue = productCatalogue;
+        this.organisationDirectory = organisationDirectory;
+        this.readModelQueries = readModelQueries;
+        this.rightsCache = rightsCache;
+        this.rules = rules;
+        this.clock = clock;
+        this.makerQueries = makerQueries;
+        this.certifiedPartsFactory = certifiedPartsFactory;
+        this.gateMemoryRepository = gateMemoryRepository;
+    }
+
+    /** The parties of an organisation. It reads the control database, so call it outside other transactions. */
+    OwnParties self(OrganisationId organisation) {
+        return new OwnParties(
+                organisation,
+                organisationDirectory.ownParty(organisation).map(Party::id).orElse(""),
+                Set.copyOf(organisationDirectory.partyIds(organisation)));
+    }
+
+    /** The first names of these part numbers, or "". Call it outside transactions. */
+    String names(OrganisationId self, List<String> products) {
+        return products.isEmpty()
+                ? ""
+                : productCatalogue.cachedNames(self, products).stream()
+                        .limit(NAMES_MAX)
+                        .collect(Collectors.joining(", "));
+    }
+
+    /** What the rules for movements say of it. Call it outside transactions. */
+    MovementRuling judge(OrganisationId self, GateMovement movement) {
+        return organisationDirectory
+                .ownParty(self)
+                .map(brand -> rules.judge(self, movement.by(brand)))
+                .orElse(MovementRuling.of(List.of()));
+    }
+
+    /** Only their first refusal. */
+    Optional<Refusal> refusal(OrganisationId self, GateMovement movement) {
+        return judge(self, movement).refusals().stream().findFirst();
+    }
+
+    /** One part as it stands now; empty when the chain does not have it. */
+    Optional<GatePartFacts> now(OwnParties self, String ref, int index) {
+        long height = height();
+        return gateMemoryRepository.complete(certified(self, ref, index), height).stream()
+                .findFirst();
+    }
+
+    /** Height of this transaction's read model. Read it before the facts that {@link GateMemoryRepository#complete} completes. */
+    long height() {
+        return readModelQueries.cursor().height();
+    }
+
+    /** The certified facts about one part, or none. */
+    List<GatePartFacts> certified(OwnParties self, String ref, int index) {
+        return certified(self, Map.of(ref, List.of(new Run(index, index, readModelQueries.state(ref, index)))));
+    }
+
+    /** The same for ascending runs, by batch. */
+    List<GatePartFacts> certified(OwnParties self, Map<String, List<Run>> runs) {
+        CertifiedPartReader parts = certifiedPartsFactory.create(readModelQueries, authority(self), clock.millis());
+        return runs.entrySet().stream()
+                .flatMap(batch -> parts.of(batch.getKey(), batch.getValue()).stream())
+                .toList();
+    }
+
+    /** Whether an authorised supplier has still to register or ship this part, or to list it again after it was sent back. */
+    boolean lacksRecord(OwnParties self, GatePartFacts part) {
+        if (part.facts().where() != ScanFacts.Whereabouts.ELSEWHERE) {
+            return false;
+        }
+        PartItem item = part.item();
+        ItemState state = readModelQueries.state(item.ref(), item.index());
+        return makerQueries
+                .drawerOf(item.ref())
+                .filter(maker -> authority(self).at(maker, "commission", item.product(), "", clock.millis()))
+                .filter(maker -> state.status().equals(ItemState.ISSUED)
+                        || (part.facts().authorisedThen() && isWithMaker(part, state, maker)))
+                .isPresent();
+    }
+
+    private static boolean isWithMaker(GatePartFacts part, ItemState state, String maker) {
+        return state.status().equals(ItemState.RELEASED)
+                && (part.entered()
+                        ? state.addressee().equals(maker)
+                        : state.custodian().equals(maker) && state.addressee().isEmpty());
+    }
+
+    private SupplierAuthorisation authority(OwnParties self) {
+        return new SupplierAuthorisation(
+                rightsCache
+                        .at(self.organisation(), readModelQueries.cursor())
+                        .authorisations()
+                        .all(),
+                self);
+    }
+
+    static ScanFacts.Whereabouts whereabouts(OwnParties self, ItemState state) {
+        if (ENDED.contains(state.status())) {
+            return ScanFacts.Whereabouts.ENDED;
+        }
+        if (state.status().equals(ItemState.CONSUMED)) {
+            return ScanFacts.Whereabouts.BUILT_IN;
+        }
+        if (self.isOwn(state.custodian()) && state.addressee().isEmpty()) {
+            return ScanFacts.Whereabouts.HERE;
+        }
+        if (!state.status().equals(ItemState.RELEASED) || !self.brandParty().equals(state.addressee())) {
+            return ScanFacts.Whereabouts.ELSEWHERE;
+        }
+        return state.unit().isEmpty() ? ScanFacts.Whereabouts.ARRIVING : ScanFacts.Whereabouts.ARRIVING_IN_UNIT;
+    }
+}

@@ -1,0 +1,158 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.event.EventPublisher;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.IdGenerator;
+import com.jitrace.app.supply.gate.ReceivingGateRepository;
+import com.jitrace.app.supply.hold.HoldChanged;
+import com.jitrace.app.supply.hold.PartHold;
+import com.jitrace.app.supply.hold.PartHoldRepository;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Holds parts back because of their quality, and lifts holds. */
+@ApplicationScoped
+public class PartHoldService {
+    /** Most rows in one list. */
+    public static final int ROWS_MAX = PartHoldRepository.ROWS_MAX;
+
+    public static final int REASON_CHARACTERS_MAX = 300;
+
+    private final Databases databases;
+    private final CurrentUser user;
+    private final Clock clock;
+    private final IdGenerator idGenerator;
+    private final EventPublisher eventPublisher;
+    private final ReceivingGateRepository receivingGateRepository;
+    private final PartHoldRepository partHoldRepository;
+    private final GateMemoryRepository gateMemoryRepository;
+    private final ReceivingQueries receivingQueries;
+
+    @Inject
+    PartHoldService(
+            Databases databases,
+            CurrentUser user,
+            Clock clock,
+            IdGenerator idGenerator,
+            EventPublisher eventPublisher,
+            ReceivingGateRepository receivingGateRepository,
+            PartHoldRepository partHoldRepository,
+            GateMemoryRepository gateMemoryRepository,
+            ReceivingQueries receivingQueries) {
+        this.eventPublisher = eventPublisher;
+        this.databases = databases;
+        this.user = user;
+        this.clock = clock;
+        this.idGenerator = idGenerator;
+        this.receivingGateRepository = receivingGateRepository;
+        this.partHoldRepository = partHoldRepository;
+        this.gateMemoryRepository = gateMemoryRepository;
+        this.receivingQueries = receivingQueries;
+    }
+
+    /** Holds parts back and returns the hold's id; empty when the target or the reason is invalid. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
+    public Optional<String> hold(PartHold.Target target, String reason) {
+        SignedIn who = user.required();
+        boolean lot = target.scope().equals(PartHold.LOT) && target.target().matches("[0-9a-f]{32}");
+        boolean items = target.scope().equals(PartHold.ITEMS)
+                && target.target().matches("[0-9A-Z]{5}")
+                && target.first() >= 0
+                && target.last() >= target.first();
+        return (lot || items) && !reason.isBlank() && reason.length() <= REASON_CHARACTERS_MAX
+                ? Optional.of(databases.inTransaction(
+                        who.organisation(),
+                        () -> hold(who, List.of(target), reason).getFirst()))
+                : Optional.empty();
+    }
+
+    /** The same in the caller's transaction; the caller has checked the target and the reason. */
+    public List<String> hold(SignedIn who, List<PartHold.Target> targets, String reason) {
+        long now = clock.millis();
+        List<PartHold> holds = targets.stream()
+                .map(target -> new PartHold(idGenerator.next(), target, reason, who, now))
+                .toList();
+        holds.forEach(partHoldRepository::add);
+        eventPublisher.publish(new HoldChanged(holds.getFirst().id(), false));
+        return holds.stream().map(PartHold::id).toList();
+    }
+
+    /** Holds items without a person's decision, in the caller's transaction; any administrator can lift them. Returns the holds' ids. */
+    public Set<String> holdFor(String cause, Pieces items, String reason) {
+        Map<String, PartHold.Target> byId = items.stretches().stream()
+                .collect(Collectors.toMap(
+                        some -> idGenerator.next(),
+                        some -> PartHold.Target.ofItems(
+                                some.ref(), some.span().first(), some.span().last())));
+        partHoldRepository.placeFor(cause, byId, reason, clock.millis());
+        return byId.keySet();
+    }
+
+    /** Lifts such holds, except for these items. What a person has lifted stays free. */
+    public void narrow(String cause, Pieces kept, String reason) {
+        receivingGateRepository.lockAll();
+        Pieces held = Pieces.of(partHoldRepository.liftFor(cause, clock.millis()).stream()
+                .map(one -> new Pieces.Stretch(one.target(), new Run.Span(one.first(), one.last())))
+                .toList());
+        holdFor(cause, held.and(kept), reason);
+        held.refs().forEach(ref -> gateMemoryRepository.lifted(PartHold.Target.ofItems(ref, 0, Integer.MAX_VALUE)));
+    }
+
+    /** Lifts a hold; false when there is no such hold in force, or when the same user placed it. */
+    @Allowed(Role.BRAND_ADMIN)
+    public boolean lift(String id) {
+        return lift(id, "");
+    }
+
+    /** The same with the reason, of up to 300 characters. */
+    @Allowed(Role.BRAND_ADMIN)
+    public boolean lift(String id, String words) {
+        if (words.length() > REASON_CHARACTERS_MAX) {
+            return false;
+        }
+        SignedIn who = user.required();
+        return databases.inTransaction(who.organisation(), () -> {
+            receivingGateRepository.lockAll();
+            PartHold hold = partHoldRepository.lock(id).orElse(null);
+            if (hold == null || !hold.isInForce() || hold.placedBy().equals(who.accountId())) {
+                return false;
+            }
+            hold.lift(who, words, clock.millis());
+            receivingQueries.flush();
+            gateMemoryRepository.lifted(hold.target());
+            eventPublisher.publish(new HoldChanged(hold.id(), true));
+            return true;
+        });
+    }
+
+    /** The holds in force. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
+    public List<PartHold> inForce() {
+        return inForce(0);
+    }
+
+    /** The same after the first {@code offset}. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
+    public List<PartHold> inForce(int offset) {
+        return databases.inTransaction(user.required().organisation(), () -> partHoldRepository.inForce(offset));
+    }
+
+    /** Every hold on this item or on its lot ("" = none), lifted or not. */
+    @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
+    public List<PartHold> everOn(String lot, String ref, int index) {
+        return databases.inTransaction(
+                user.required().organisation(), () -> partHoldRepository.everOn(lot, ref, index));
+    }
+}

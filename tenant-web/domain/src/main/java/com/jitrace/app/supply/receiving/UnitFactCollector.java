@@ -1,0 +1,95 @@
+package com.jitrace.app.supply.receiving;
+
+import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.supply.decision.ScanFacts;
+import com.jitrace.app.supply.decision.UnitFacts;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Collects what is known of a unit and its contents. The number of queries grows with the number of batches, not of parts. */
+@ApplicationScoped
+class UnitFactCollector {
+    private final UnitLabelRepository unitLabelRepository;
+    private final PartFactCollector partFactCollector;
+    private final GateMemoryRepository gateMemoryRepository;
+    private final UnitRepository unitRepository;
+
+    @Inject
+    UnitFactCollector(
+            UnitLabelRepository unitLabelRepository,
+            PartFactCollector partFactCollector,
+            GateMemoryRepository gateMemoryRepository,
+            UnitRepository unitRepository) {
+        this.unitLabelRepository = unitLabelRepository;
+        this.partFactCollector = partFactCollector;
+        this.gateMemoryRepository = gateMemoryRepository;
+        this.unitRepository = unitRepository;
+    }
+
+    /** The unit with this label or id. Units outside this organisation's view give the same empty answer as units that do not exist. */
+    Optional<GateUnitFacts> find(OwnParties self, String seen) {
+        return unitLabelRepository
+                .unit(ScannedText.label(seen))
+                .flatMap(id -> unitRepository.find(id))
+                .filter(unit -> unitLabelRepository.concerns(unit, self.parties()))
+                .map(unit -> facts(self, unit));
+    }
+
+    /** Whether the text has the form of a unit's label; the unit need not exist. */
+    boolean isLabel(String seen) {
+        return Sscc.read(ScannedText.label(seen)).isPresent();
+    }
+
+    /** The SSCC of a unit, or its id when it has none. */
+    String label(String id) {
+        return unitLabelRepository.sscc(id).orElse(id);
+    }
+
+    /** The unit with this id as it stands now. */
+    Optional<GateUnitFacts> now(OwnParties self, String id) {
+        long height = partFactCollector.height();
+        return find(self, id).map(unit -> unit.completed(gateMemoryRepository, height));
+    }
+
+    private GateUnitFacts facts(OwnParties self, PackedUnit unit) {
+
+        List<PackedUnit> around = unitRepository.around(unit.id());
+        PackedUnit top = around.get(around.size() - 1);
+        List<ItemRun> rows = unitRepository.contents(unit.id());
+        List<GatePartFacts> parts = partFactCollector.certified(
+                self,
+                rows.stream()
+                        .collect(Collectors.groupingBy(
+                                ItemRun::ref, TreeMap::new, Collectors.mapping(ItemRun::run, Collectors.toList()))));
+        Set<String> own = parts.stream().map(part -> part.item().ref()).collect(Collectors.toSet());
+        return new GateUnitFacts(
+                unit.id(),
+                whereabouts(self, unit, top.custody()),
+                parts,
+                rows.stream()
+                        .filter(row -> !own.contains(row.ref())
+                                || row.run().state().status().isEmpty())
+                        .map(row -> new UnitFacts.Stretch(row.ref(), row.run().span(), new ScanFacts.Unknown()))
+                        .toList());
+    }
+
+    private static ScanFacts.Whereabouts whereabouts(OwnParties self, PackedUnit unit, ItemState.Custody custody) {
+        if (self.isOwn(custody.custodian()) && custody.addressee().isEmpty()) {
+            return ScanFacts.Whereabouts.HERE;
+        }
+        if (!self.brandParty().equals(custody.addressee())) {
+            return ScanFacts.Whereabouts.ELSEWHERE;
+        }
+        return unit.inside().isEmpty() ? ScanFacts.Whereabouts.ARRIVING : ScanFacts.Whereabouts.ARRIVING_IN_UNIT;
+    }
+}

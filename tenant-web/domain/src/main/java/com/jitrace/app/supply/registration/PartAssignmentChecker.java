@@ -1,0 +1,88 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.goods.adoption.AdoptionQueries;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.PartyScope;
+import com.jitrace.app.supply.part.DrawnBatch;
+import com.jitrace.app.supply.part.PartAllotmentRepository;
+import com.jitrace.app.supply.part.PartDrawRepository;
+import com.jitrace.app.supply.part.PartNumber;
+import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.part.SupplierAuthorisationChecker;
+import com.jitrace.app.supply.part.TracingMode;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks whether an organisation may register parts of a part number now, and finds the specification for them. */
+@ApplicationScoped
+class PartAssignmentChecker {
+    private final Databases databases;
+    private final OrganisationDirectory organisationDirectory;
+
+    private final SupplierAuthorisationChecker supplierAuthorisationChecker;
+    private final AdoptionQueries adoptionQueries;
+    private final PartAllotmentRepository partAllotmentRepository;
+    private final PartDrawRepository partDrawRepository;
+    private final PartRepository partRepository;
+
+    @Inject
+    PartAssignmentChecker(
+            Databases databases,
+            OrganisationDirectory organisationDirectory,
+            SupplierAuthorisationChecker supplierAuthorisationChecker,
+            AdoptionQueries adoptionQueries,
+            PartAllotmentRepository partAllotmentRepository,
+            PartDrawRepository partDrawRepository,
+            PartRepository partRepository) {
+        this.databases = databases;
+        this.organisationDirectory = organisationDirectory;
+
+        this.supplierAuthorisationChecker = supplierAuthorisationChecker;
+        this.adoptionQueries = adoptionQueries;
+        this.partAllotmentRepository = partAllotmentRepository;
+        this.partDrawRepository = partDrawRepository;
+        this.partRepository = partRepository;
+    }
+
+    /** Empty when it may not: there is no such part number, no party, no drawn codes, or no valid authorisation. */
+    Optional<PartAssignment> find(OrganisationId self, OrganisationId manufacturer, String product) {
+        return organisationDirectory
+                .findParty(self, manufacturer, PartyScope.ACTIVE_OR_OFFERED)
+                .flatMap(party -> databases.inTransaction(manufacturer, () -> find(self, party, product)));
+    }
+
+    private Optional<PartAssignment> find(OrganisationId self, Party party, String product) {
+
+        boolean own = party.tenant().equals(self);
+        Optional<PartNumber> number =
+                partRepository.number(product).filter(found -> found.tracing() != TracingMode.NONE);
+        if (number.isEmpty() || !own && !supplierAuthorisationChecker.covers(party.id(), product)) {
+            return Optional.empty();
+        }
+        Set<String> drawn = own
+                ? Set.of()
+                : partAllotmentRepository
+                        .find(party.id(), product)
+                        .map(allotment -> partDrawRepository.draws(allotment).stream()
+                                .map(DrawnBatch::ref)
+                                .collect(Collectors.toSet()))
+                        .orElse(Set.of());
+        return partRepository
+                .specification(product)
+                .map(newest -> new PartAssignment(
+                        party.tenant(),
+                        party,
+                        own,
+                        number.get(),
+                        newest,
+                        Stream.concat(drawn.stream(), adoptionQueries.batchesFor(party.id(), product).stream())
+                                .collect(Collectors.toSet())));
+    }
+}

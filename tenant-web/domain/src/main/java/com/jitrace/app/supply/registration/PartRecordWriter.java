@@ -1,0 +1,146 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.goods.code.QuotaReservation;
+import com.jitrace.app.goods.media.MediaFileFinder;
+import com.jitrace.app.goods.recording.PartCommissioner;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.supply.part.EnteredBy;
+import com.jitrace.app.supply.part.MakerQueries;
+import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.supply.specification.Specification;
+import com.jitrace.chain.merkle.Opening;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Writes records and commissions their parts in one transaction on the author's own database. */
+@ApplicationScoped
+class PartRecordWriter {
+    /**
+     * Records on their way to the chain.
+     *
+     * @param row of the outbox
+     * @param commitments of the records, in their order
+     */
+    record Written(long row, List<String> commitments) {}
+
+    /** A record with its commitment and its maker's party. */
+    record Draft(PartRecord record, PartRecord.Committed committed, String maker) {}
+
+    /** Items first…last of a batch. */
+    record Span(String ref, int first, int last) {}
+
+    private final PartCommissioner partCommissioner;
+    private final QuotaReservation reserving;
+    private final Clock clock;
+    private final RandomGenerator random;
+    private final MediaFileFinder mediaFileFinder;
+    private final MakerQueries makerQueries;
+    private final PartRepository partRepository;
+    private final RegistrationQueries registrationQueries;
+
+    @Inject
+    PartRecordWriter(
+            PartCommissioner partCommissioner,
+            QuotaReservation reserving,
+            Clock clock,
+            RandomGenerator random,
+            MediaFileFinder mediaFileFinder,
+            MakerQueries makerQueries,
+            PartRepository partRepository,
+            RegistrationQueries registrationQueries) {
+        this.partCommissioner = partCommissioner;
+        this.reserving = reserving;
+        this.clock = clock;
+        this.random = random;
+        this.mediaFileFinder = mediaFileFinder;
+        this.makerQueries = makerQueries;
+        this.partRepository = partRepository;
+        this.registrationQueries = registrationQueries;
+    }
+
+    /** Keeps other transactions of this organisation from writing records until this one ends; it must be the transaction's first read. */
+    void alone() {
+        reserving.alone();
+    }
+
+    /** The items among these that have a record already, unless the chain refused it. */
+    List<Span> registered(List<PartRecord> records) {
+        List<Span> known = new ArrayList<>();
+        records.stream().map(PartRecord::ref).distinct().forEach(ref -> {
+            int first = records.stream()
+                    .filter(one -> one.ref().equals(ref))
+                    .mapToInt(PartRecord::first)
+                    .min()
+                    .orElseThrow();
+            int last = records.stream()
+                    .filter(one -> one.ref().equals(ref))
+                    .mapToInt(PartRecord::last)
+                    .max()
+                    .orElseThrow();
+            known.addAll(registrationQueries.registered(new Span(ref, first, last)));
+        });
+        return known;
+    }
+
+    /** Writes records of items that have none, at most {@link PartCommissioner#ENTRIES_MAX}; empty when the author never had an authorisation. */
+    Optional<Written> write(
+            SignedIn who, PartAssignment assignment, List<PartRecord> records, Optional<PlaceInput> where) {
+        Specification demanded = assignment.specification().specification();
+        Map<String, Optional<String>> drawers = new HashMap<>();
+        List<Draft> drafts = records.stream()
+                .map(one -> drawers.computeIfAbsent(
+                                one.ref(), ref -> assignment.own() ? makerQueries.drawerOf(ref) : Optional.empty())
+                        .map(supplier -> entered(one, demanded, supplier, EnteredBy.CUSTOMER))
+                        .orElseGet(() -> new Draft(
+                                one,
+                                one.commit(demanded, this::salt),
+                                assignment.party().id())))
+                .toList();
+        List<PartCommissioner.Piece> pieces = drafts.stream()
+                .map(one -> new PartCommissioner.Piece(
+                        one.record().ref(),
+                        one.record().first(),
+                        one.record().last(),
+                        one.committed().commitment(),
+                        !one.maker().equals(assignment.party().id())))
+                .toList();
+        Optional<Long> row = partCommissioner.commission(who, assignment.role(), pieces, where);
+        row.ifPresent(id -> keep(drafts, id));
+        return row.map(id ->
+                new Written(id, pieces.stream().map(PartCommissioner.Piece::doc).toList()));
+    }
+
+    /** A record that the manufacturer signs for its supplier. */
+    Draft entered(PartRecord record, Specification demanded, String supplier, EnteredBy by) {
+        return new Draft(record, record.commit(demanded, this::salt, by.fields(supplier)), supplier);
+    }
+
+    /** @param row of the outbox; if the chain refuses it, the records do not count */
+    void keep(List<Draft> drafts, long row) {
+
+        drafts.stream()
+                .map(one -> one.record().certificate())
+                .filter(hash -> !hash.isEmpty())
+                .distinct()
+                .forEach(hash -> mediaFileFinder.keep(hash));
+        drafts.forEach(one -> partRepository.keep(
+                new PartRecordEntry(one.record(), one.committed(), one.maker(), row, clock.millis()),
+                one.committed().seals()));
+    }
+
+    private byte[] salt() {
+        byte[] salt = new byte[Opening.SALT_BYTES];
+        random.nextBytes(salt);
+        return salt;
+    }
+}

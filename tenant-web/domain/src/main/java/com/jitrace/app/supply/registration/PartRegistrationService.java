@@ -1,0 +1,167 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.outcome.UncoveredRegion;
+import com.jitrace.app.goods.recording.PartCommissioner;
+import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.tenancy.AsciiColumn;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.supply.part.PartRecord;
+import com.jitrace.app.supply.part.TracingMode;
+import com.jitrace.app.supply.specification.MeasuredValues;
+import com.jitrace.app.table.FieldFault;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * Registers a part or a lot of parts: commissions it on the chain under its code, with the commitment of its record. A part that deviates from the
+ * specification is recorded only on request; the manufacturer's receiving gate then decides about it.
+ */
+@ApplicationScoped
+@Allowed({Role.SUPPLIER, Role.BRAND_ADMIN, Role.BRAND_USER})
+public class PartRegistrationService {
+    /**
+     * What was made.
+     *
+     * @param code of the piece, or of the first piece of a lot
+     * @param pieces number of pieces, in the order of the list of codes; more than one for a lot only
+     * @param serial the maker's number of the piece or lot
+     * @param lot the maker's number of the lot, or ""
+     * @param certificate SHA-256 of the certificate of conformity, or ""
+     */
+    public record Made(
+            String code, int pieces, String serial, String lot, String certificate, MeasuredValues measured) {}
+
+    public sealed interface Outcome permits Registered, NotRegistered {}
+
+    /**
+     * On its way to the chain.
+     *
+     * @param subject the item's name, or the items of the lot
+     * @param commitment of the record, as the chain will have it
+     */
+    public record Registered(long submission, String subject, String commitment, List<FieldFault> deviations)
+            implements Outcome {}
+
+    /** Nothing was written. */
+    public record NotRegistered(List<FieldFault> faults) implements Outcome {}
+
+    private final Databases databases;
+    private final PartCommissioner partCommissioner;
+    private final PartAssignmentChecker partAssignmentChecker;
+    private final PartRecordWriter partRecordWriter;
+    private final CurrentUser user;
+    private final RegistrationQueries registrationQueries;
+
+    @Inject
+    PartRegistrationService(
+            Databases databases,
+            PartCommissioner partCommissioner,
+            PartAssignmentChecker partAssignmentChecker,
+            PartRecordWriter partRecordWriter,
+            CurrentUser user,
+            RegistrationQueries registrationQueries) {
+        this.databases = databases;
+        this.partCommissioner = partCommissioner;
+        this.partAssignmentChecker = partAssignmentChecker;
+        this.partRecordWriter = partRecordWriter;
+        this.user = user;
+        this.registrationQueries = registrationQueries;
+    }
+
+    /**
+     * Registers a part or a lot.
+     *
+     * @param withDeviations whether to record it although it deviates from the specification
+     */
+    public Outcome register(Made made, Optional<PlaceInput> where, boolean withDeviations) {
+        SignedIn who = user.required();
+        Optional<Code> code = Optional.ofNullable(
+                partCommissioner.read(who.organisation(), List.of(made.code())).get(made.code()));
+        if (code.isEmpty()) {
+            return refused(made.code(), RecordProblem.CODE_MISTYPED);
+        }
+        IssuedItem item =
+                partCommissioner.locate(who.organisation(), List.of(code.get())).get(code.get());
+        Optional<PartAssignment> assignment = item == null
+                ? Optional.empty()
+                : partAssignmentChecker
+                        .find(who.organisation(), item.brand(), item.productId())
+                        .filter(found -> found.mayUse(item.ref()));
+        if (item == null || assignment.isEmpty()) {
+            return refused(code.get().value(), RecordProblem.CODE_UNKNOWN);
+        }
+        int most = assignment.get().number().tracing() == TracingMode.LOT ? item.batchCount() - item.index() : 1;
+        if (made.pieces() < 1 || made.pieces() > most) {
+            return refused(String.valueOf(made.pieces()), RecordProblem.CELLS);
+        }
+        String subject =
+                item.ref() + "/" + item.index() + (made.pieces() == 1 ? "" : "-" + (item.index() + made.pieces() - 1));
+        RecordCheck.Result result = new RecordCheck(assignment.get(), 0)
+                .check(subject, typed(made), made.lot().strip());
+        boolean refuse = result.faults().stream()
+                .anyMatch(fault -> !RecordProblem.of(fault).isDeviation() || !withDeviations);
+        return refuse ? new NotRegistered(result.faults()) : write(who, assignment.get(), result, where);
+    }
+
+    private Outcome write(
+            SignedIn who, PartAssignment assignment, RecordCheck.Result result, Optional<PlaceInput> where) {
+        PartRecord record = result.record().orElseThrow();
+        return databases.inTransaction(who.organisation(), () -> {
+            partRecordWriter.alone();
+            if (!partRecordWriter.registered(List.of(record)).isEmpty()) {
+                return refused(record.subject(), RecordProblem.REGISTERED_ALREADY);
+            }
+            Optional<UncoveredRegion> uncovered = partCommissioner.uncovered(assignment.role(), where);
+            if (uncovered.isPresent()) {
+                return new NotRegistered(List.of(RecordProblem.REGION.fault(
+                        0, "", uncovered.get().region(), uncovered.get().allowedCodes())));
+            }
+            Optional<PartRecordWriter.Written> written =
+                    partRecordWriter.write(who, assignment, List.of(record), where);
+            return written.isEmpty()
+                    ? refused(record.subject(), RecordProblem.CODE_UNKNOWN)
+                    : new Registered(
+                            written.get().row(),
+                            record.subject(),
+                            written.get().commitments().get(0),
+                            result.faults());
+        });
+    }
+
+    private static RecordCheck.Typed typed(Made made) {
+        Map<String, RecordCheck.Cell> cells = new LinkedHashMap<>();
+        made.measured()
+                .values()
+                .forEach((name, value) -> cells.put(name, new RecordCheck.Cell(value.text(), value.unit())));
+        return new RecordCheck.Typed(made.serial().strip(), made.certificate().strip(), cells);
+    }
+
+    private static NotRegistered refused(String value, RecordProblem kind) {
+        return new NotRegistered(List.of(kind.fault(0, "", value, "")));
+    }
+
+    /** The index of the first of these parts of which this organisation has no record. */
+    public OptionalInt firstUnregistered(Selection.Range parts) {
+        List<PartRecordWriter.Span> known = databases.inTransaction(
+                user.required().organisation(),
+                () -> registrationQueries.registered(
+                        new PartRecordWriter.Span(AsciiColumn.searchValue(parts.ref()), parts.first(), parts.last())));
+        BitSet registered = new BitSet();
+        known.forEach(span -> registered.set(span.first(), span.last() + 1));
+        int missing = registered.nextClearBit(Math.max(0, parts.first()));
+        return missing <= parts.last() ? OptionalInt.of(missing) : OptionalInt.empty();
+    }
+}

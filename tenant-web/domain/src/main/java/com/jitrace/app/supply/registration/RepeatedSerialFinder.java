@@ -1,0 +1,51 @@
+package com.jitrace.app.supply.registration;
+
+import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.text.Sentence;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Notes serial numbers that a file gives to more than one part. They are not errors, because makers restart their numbering each year or lot. */
+@Dependent
+class RepeatedSerialFinder {
+    private static final int NOTES_MAX = 5;
+
+    private final PartRepository partRepository;
+
+    @Inject
+    RepeatedSerialFinder(PartRepository partRepository) {
+        this.partRepository = partRepository;
+    }
+
+    /** @param rows of parts that have no record yet */
+    List<Sentence> notes(String product, List<RecordFileValidator.Good> rows) {
+        List<RecordFileValidator.Good> numbered =
+                rows.stream().filter(row -> !row.record().serial().isEmpty()).toList();
+        Set<String> used = partRepository.usedSerials(
+                product, numbered.stream().map(row -> row.record().serial()).toList());
+        Map<String, Integer> firstLines = new HashMap<>();
+        List<Sentence> notes = new ArrayList<>();
+        for (RecordFileValidator.Good row : numbered) {
+            String serial = row.record().serial();
+            int line = row.line();
+            Integer first = firstLines.putIfAbsent(serial, line);
+            if (first != null) {
+                notes.add(Sentence.of("table.serial-twice", line, serial, first));
+            } else if (used.contains(serial)) {
+                notes.add(Sentence.of("table.serial-used", line, serial));
+            }
+        }
+        return notes.size() <= NOTES_MAX
+                ? notes
+                : Stream.concat(
+                                notes.stream().limit(NOTES_MAX),
+                                Stream.of(Sentence.of("table.serial-more", notes.size() - NOTES_MAX)))
+                        .toList();
+    }
+}

@@ -1,0 +1,124 @@
+package com.jitrace.app.supply.trace;
+
+import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.IssuedBatch;
+import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.unitofwork.UnitOfWork;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.table.CsvLine;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.io.Writer;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Writes the items that now contain some goods as a table, as far as the organisation may see them. It has no codes, whose export needs an approval. */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
+public class AffectedItemListService {
+    private static final int ITEMS_PER_QUERY_MAX = 10_000;
+    private static final List<String> HEADER =
+            List.of("item", "batch", "number", "gtin", "product", "lot", "status", "holder", "on_the_way_to", "region");
+
+    /** Reads its rows while it is written. */
+    @FunctionalInterface
+    public interface AffectedTable {
+        void writeTo(Writer out) throws IOException;
+    }
+
+    private final UnitOfWork unitOfWork;
+    private final WhereUsedFinder whereUsedFinder;
+    private final ReadModelQueries readModelQueries;
+    private final CodeLookup codeLookup;
+    private final ProductCatalogue productCatalogue;
+    private final PartyNameLookup partyNameLookup;
+    private final LotRepository lotRepository;
+
+    @Inject
+    AffectedItemListService(
+            UnitOfWork unitOfWork,
+            WhereUsedFinder whereUsedFinder,
+            ReadModelQueries readModelQueries,
+            CodeLookup codeLookup,
+            ProductCatalogue productCatalogue,
+            PartyNameLookup partyNameLookup,
+            LotRepository lotRepository) {
+        this.unitOfWork = unitOfWork;
+        this.whereUsedFinder = whereUsedFinder;
+        this.readModelQueries = readModelQueries;
+        this.codeLookup = codeLookup;
+        this.productCatalogue = productCatalogue;
+        this.partyNameLookup = partyNameLookup;
+        this.lotRepository = lotRepository;
+    }
+
+    /** Empty if the search stopped at its limit, because a part of the list would look like all of it. */
+    public Optional<AffectedTable> csv(TraceOrigin origin) {
+        WhereUsedFinder.Found found = whereUsedFinder.of(unitOfWork.user().organisation(), origin);
+        Map<String, BitSet> byRef = new TreeMap<>();
+        found.items()
+                .stretches()
+                .forEach(some -> byRef.computeIfAbsent(some.ref(), ref -> new BitSet())
+                        .set(some.span().first(), some.span().last() + 1));
+        return found.cut()
+                ? Optional.empty()
+                : Optional.of(out -> {
+                    out.write(CsvLine.of(HEADER));
+                    for (Map.Entry<String, BitSet> batch : byRef.entrySet()) {
+                        write(out, codeLookup.findBatch(batch.getKey()).orElseThrow(), batch.getValue());
+                    }
+                });
+    }
+
+    private void write(Writer out, IssuedBatch batch, BitSet items) throws IOException {
+        String product = productCatalogue
+                .find(batch.brand(), batch.productId())
+                .orElseThrow()
+                .name();
+        Map<String, String> names = new HashMap<>(Map.of("", ""));
+        for (int from = items.nextSetBit(0); from >= 0; from = items.nextSetBit(from + ITEMS_PER_QUERY_MAX)) {
+            for (Run run : visibleRuns(batch.ref(), from, from + ITEMS_PER_QUERY_MAX - 1)) {
+                ItemState state = run.state();
+                for (int index = items.nextSetBit(run.first());
+                        index >= 0 && index <= run.last();
+                        index = items.nextSetBit(index + 1)) {
+                    out.write(CsvLine.of(List.of(
+                            batch.ref() + "/" + index,
+                            batch.ref(),
+                            String.valueOf(index + 1),
+                            batch.gtin().value(),
+                            product,
+                            names.computeIfAbsent(state.lot(), this::label),
+                            state.status(),
+                            names.computeIfAbsent(state.custodian(), partyNameLookup::of),
+                            names.computeIfAbsent(state.addressee(), partyNameLookup::of),
+                            state.status().equals(ItemState.SOLD) ? state.region() : state.place())));
+                }
+            }
+        }
+    }
+
+    private List<Run> visibleRuns(String ref, int first, int last) {
+        return unitOfWork.inTransaction(() -> Run.within(readModelQueries.runs(ref, first, last), first, last)).stream()
+                .filter(run -> !run.state().status().isEmpty())
+                .toList();
+    }
+
+    private String label(String lot) {
+        return unitOfWork
+                .inTransaction(() -> lotRepository.findProductionLot(lot))
+                .map(ProductionLot::label)
+                .orElse("");
+    }
+}

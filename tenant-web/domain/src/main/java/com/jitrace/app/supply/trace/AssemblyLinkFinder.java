@@ -1,0 +1,88 @@
+package com.jitrace.app.supply.trace;
+
+import com.jitrace.app.goods.lot.MaterialRepository;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.projection.BatchOwnerRepository;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.StockEvent;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * Finds the parts and the parents of items in the database of the brand that issued them, because a brand sees every entry about its own codes. It
+ * returns only what the chain publishes anyway: the names of parent and part, and their two entries. Product, state and holder come from the reading
+ * organisation's own read model.
+ */
+@ApplicationScoped
+public class AssemblyLinkFinder {
+    private final Databases databases;
+    private final BatchOwnerRepository batchOwnerRepository;
+    private final MaterialRepository materialRepository;
+    private final PartQueries partQueries;
+
+    @Inject
+    AssemblyLinkFinder(
+            Databases databases,
+            BatchOwnerRepository batchOwnerRepository,
+            MaterialRepository materialRepository,
+            PartQueries partQueries) {
+        this.databases = databases;
+        this.batchOwnerRepository = batchOwnerRepository;
+        this.materialRepository = materialRepository;
+        this.partQueries = partQueries;
+    }
+
+    /** What is or was built into these items. */
+    List<List<TraceSearch.Found>> parts(List<TraceOrigin.Stretch> level, int foundMax) {
+        return each(level, (genealogy, items) -> {
+            List<TraceSearch.Found> found = new ArrayList<>();
+            for (PartUse use : genealogy.partsOf(items.ref(), items.span(), foundMax)) {
+                found.add(new TraceSearch.Near(TraceSearch.part(use), use.in(), use.out()));
+            }
+            for (StockEvent event : genealogy.countedInto(items.ref(), items.span(), foundMax)) {
+                PartUse.Deed in =
+                        new PartUse.Deed(event.leafIndex(), event.author(), event.blockTime(), event.region());
+                found.add(new TraceSearch.Counted(
+                        event.lot(), event.flow().qty(), materialRepository.ofLot(event.lot()), in));
+            }
+            return found;
+        });
+    }
+
+    /** The items into which these are or were built. */
+    List<List<TraceSearch.Found>> uses(List<TraceOrigin.Stretch> level, int foundMax) {
+        return each(
+                level,
+                (genealogy, items) -> genealogy.usesOf(items.ref(), items.span(), foundMax).stream()
+                        .<TraceSearch.Found>map(
+                                use -> new TraceSearch.Near(TraceSearch.parent(use), use.in(), use.out()))
+                        .toList());
+    }
+
+    private List<List<TraceSearch.Found>> each(
+            List<TraceOrigin.Stretch> level,
+            BiFunction<PartQueries, TraceOrigin.Stretch, List<TraceSearch.Found>> question) {
+        Map<Optional<OrganisationId>, List<Integer>> byBrand = new LinkedHashMap<>();
+        for (int i = 0; i < level.size(); i++) {
+            byBrand.computeIfAbsent(batchOwnerRepository.owner(level.get(i).ref()), brand -> new ArrayList<>())
+                    .add(i);
+        }
+        List<List<TraceSearch.Found>> found = new ArrayList<>(Stream.<List<TraceSearch.Found>>generate(List::of)
+                .limit(level.size())
+                .toList());
+        byBrand.forEach((brand, places) -> brand.ifPresent(owner -> databases.inTransaction(owner, () -> {
+            places.forEach(place -> found.set(place, question.apply(partQueries, level.get(place))));
+            return true;
+        })));
+        return found;
+    }
+}

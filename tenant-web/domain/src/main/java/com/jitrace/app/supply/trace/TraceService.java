@@ -1,0 +1,94 @@
+package com.jitrace.app.supply.trace;
+
+import com.jitrace.app.organisation.account.Allowed;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Traces goods in both directions: from an item or part back to its parts, makers, lots and records; from a part, lot or batch forward to everything
+ * that contains it. Each stop shows what the signed-in organisation may see; all others are sealed stops.
+ */
+@ApplicationScoped
+@Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
+public class TraceService {
+    private final TraceStartResolver origins;
+    private final AssemblyLinkFinder assemblyLinkFinder;
+    private final WhereUsedFinder whereUsedFinder;
+    private final TraceReader reader;
+    private final CurrentUser user;
+
+    @Inject
+    TraceService(
+            TraceStartResolver origins,
+            AssemblyLinkFinder assemblyLinkFinder,
+            WhereUsedFinder whereUsedFinder,
+            TraceReader reader,
+            CurrentUser user) {
+        this.origins = origins;
+        this.assemblyLinkFinder = assemblyLinkFinder;
+        this.whereUsedFinder = whereUsedFinder;
+        this.reader = reader;
+        this.user = user;
+    }
+
+    /** The visible journey of the named item; empty when the text names several. */
+    public List<ItemEvent> readWay(String typed) {
+        OrganisationId self = user.required().organisation();
+        return origins.find(self, typed)
+                .filter(origin -> origin.count() == 1)
+                .map(origin -> origin.items().get(0))
+                .map(item -> reader.journey(self, item))
+                .orElse(List.of());
+    }
+
+    /** What it contains; empty when this organisation knows no such goods. */
+    public Optional<Trace> readBack(String typed) {
+        OrganisationId self = user.required().organisation();
+        return origins.find(self, typed).map(origin -> reader.trace(self, origin, assemblyLinkFinder::parts));
+    }
+
+    /** Everything that contains it. */
+    public Optional<Trace> readForward(String typed) {
+        OrganisationId self = user.required().organisation();
+        return origins.find(self, typed).map(origin -> reader.trace(self, origin, assemblyLinkFinder::uses));
+    }
+
+    /** Everything that contains it, in numbers. */
+    public Optional<ImpactSummary> readReach(String typed) {
+        OrganisationId self = user.required().organisation();
+        return origins.find(self, typed).map(origin -> whereUsedFinder.reach(self, origin));
+    }
+
+    /** The start of a trace; empty when this organisation knows no such goods. */
+    public Optional<TraceOrigin> find(String typed) {
+        return origins.find(user.required().organisation(), typed);
+    }
+
+    /** Everything that contains these goods, in numbers; the caller has checked that the organisation may see them. */
+    public ImpactSummary readReach(TraceOrigin origin) {
+        return whereUsedFinder.reach(user.required().organisation(), origin);
+    }
+
+    /** The named items and everything that now contains some of them, as far as this brand issued it; empty when it knows no such goods. */
+    @Allowed(Role.BRAND_ADMIN)
+    public Optional<List<TraceOrigin.Stretch>> findAffected(String typed) {
+        return find(typed).map(this::findAffected);
+    }
+
+    /** The same for goods that were found before. */
+    @Allowed(Role.BRAND_ADMIN)
+    public List<TraceOrigin.Stretch> findAffected(TraceOrigin origin) {
+        OrganisationId self = user.required().organisation();
+        WhereUsedFinder.Items all = whereUsedFinder.of(self, origin).items();
+        origin.items()
+                .forEach(some ->
+                        all.add(some.ref(), some.span().first(), some.span().last()));
+        return reader.issuedBy(self, all.stretches());
+    }
+}

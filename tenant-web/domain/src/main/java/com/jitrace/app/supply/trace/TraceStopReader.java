@@ -1,0 +1,129 @@
+package com.jitrace.app.supply.trace;
+
+import com.jitrace.app.supply.part.PartRecordEntry;
+import com.jitrace.app.supply.part.PartRepository;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.Run;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Reads what an organisation may see of many stops of a trace, each by its first item. Neighbouring stops of a batch are read together, so that a
+ * page of 200 stops needs a few queries and not 600.
+ */
+final class TraceStopReader {
+    /** Stops of a batch with at most this many items between them are read together. */
+    private static final int GAP_ITEMS_MAX = 4;
+
+    /** What this organisation knows of one stop: its state, its maker ("" = unknown), the number of records about it, and their lot. */
+    record Told(ItemState state, String maker, int records, String lot) {}
+
+    private final ReadModelQueries readModelQueries;
+
+    private final PartRepository partRepository;
+    /** By batch and index, for example {@code 7F3KQ/12}. */
+    private final Map<String, Told> told = new HashMap<>();
+
+    private TraceStopReader(PartRepository partRepository, ReadModelQueries readModelQueries) {
+        this.partRepository = partRepository;
+        this.readModelQueries = readModelQueries;
+    }
+
+    private static String place(String ref, int index) {
+        return ref + "/" + index;
+    }
+
+    private static List<List<Integer>> sideBySide(SortedSet<Integer> indexes) {
+        List<List<Integer>> all = new ArrayList<>();
+        int before = Integer.MIN_VALUE;
+        for (int index : indexes) {
+            if (all.isEmpty() || index - before > GAP_ITEMS_MAX) {
+                all.add(new ArrayList<>());
+            }
+            all.get(all.size() - 1).add(index);
+            before = index;
+        }
+        return all;
+    }
+
+    /** @param indexes ascending */
+    private void read(String ref, List<Integer> indexes) {
+        Run.Span span = new Run.Span(indexes.get(0), indexes.get(indexes.size() - 1));
+        List<Run> runs = readModelQueries.runs(ref, span.first(), span.last());
+        List<ItemEvent> makings = readModelQueries.makings(ref, span);
+        List<PartRecordEntry> records = partRepository.records(ref, span.first(), span.last());
+        for (int index : indexes) {
+            runs.stream()
+                    .filter(run -> run.first() <= index && index <= run.last())
+                    .map(Run::state)
+                    .filter(state -> !state.status().isEmpty())
+                    .findFirst()
+                    .ifPresent(state -> told.put(
+                            place(ref, index),
+                            new Told(state, maker(makings, index), count(ref, records, index), lot(records, index))));
+        }
+    }
+
+    private static String maker(List<ItemEvent> makings, int index) {
+        return makings.stream()
+                .filter(event -> event.first() <= index && index <= event.last())
+                .min(Comparator.comparingLong(ItemEvent::leafIndex))
+                .map(ItemEvent::author)
+                .orElse("");
+    }
+
+    private int count(String ref, List<PartRecordEntry> records, int index) {
+        return records.size() < PartRepository.ROWS_MAX
+                ? (int) records.stream()
+                        .filter(record -> record.first() <= index && index <= record.last())
+                        .count()
+                : partRepository.records(ref, index).size();
+    }
+
+    private static String lot(List<PartRecordEntry> records, int index) {
+        return records.stream()
+                .filter(record -> record.first() <= index && index <= record.last())
+                .map(PartRecordEntry::lot)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Holds what each {@link TraceStopReader} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final PartRepository partRepository;
+
+        @Inject
+        Factory(PartRepository partRepository) {
+            this.partRepository = partRepository;
+        }
+
+        /** The visible stops; those that this organisation may not see are left out. */
+        Map<TraceOrigin.Stretch, Told> read(ReadModelQueries readModelQueries, Collection<TraceOrigin.Stretch> stops) {
+            TraceStopReader known = new TraceStopReader(partRepository, readModelQueries);
+            Map<String, SortedSet<Integer>> firsts = new TreeMap<>();
+            stops.forEach(stop -> firsts.computeIfAbsent(stop.ref(), ref -> new TreeSet<>())
+                    .add(stop.span().first()));
+            firsts.forEach((ref, indexes) -> sideBySide(indexes).forEach(some -> known.read(ref, some)));
+            Map<TraceOrigin.Stretch, Told> told = new HashMap<>();
+            for (TraceOrigin.Stretch stop : stops) {
+                Told one = known.told.get(place(stop.ref(), stop.span().first()));
+                if (one != null) {
+                    told.put(stop, one);
+                }
+            }
+            return told;
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package com.jitrace.app.sync.chainstatus;
+
+import com.jitrace.chain.gateway.Standstill;
+
+/** A new decision was refused because the network certifies no blocks. The transaction is rolled back; REST answers 503, a page shows a sentence. */
+public final class ChainUnavailableException extends RuntimeException {
+    /** When the client should try again. */
+    public static final int RETRY_AFTER_SECONDS = 5;
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient Standstill why;
+
+    public ChainUnavailableException(Standstill why) {
+        super(why.sentence());
+        this.why = why;
+    }
+
+    public Standstill why() {
+        return why;
+    }
+}

@@ -1,0 +1,116 @@
+package com.jitrace.app.sync.projection;
+
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PartQueries;
+import com.jitrace.app.sync.readmodel.PartUse;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.StockEvent;
+import com.jitrace.chain.entry.Assemble;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Building;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * Writes which parts were built into an item or taken out of it. An organisation that may see only one side, the parts or the item, gets the name of
+ * the other side and the entry; the state of the other side stays as far as it knew it already.
+ */
+final class AssemblyProjector {
+    private final ReadModelQueries readModelQueries;
+
+    private final ChainVisibility slice;
+    private final StatementProjector journal;
+    private final PartQueries genealogy;
+
+    private final ProjectionRepository projectionRepository;
+
+    AssemblyProjector(
+            ProjectionRepository projectionRepository,
+            PartQueries partQueries,
+            ReadModelQueries readModelQueries,
+            ChainVisibility slice,
+            StatementProjector journal) {
+        this.projectionRepository = projectionRepository;
+
+        this.readModelQueries = readModelQueries;
+
+        this.slice = slice;
+        this.journal = journal;
+        this.genealogy = partQueries;
+    }
+
+    void write(Building building) {
+        StatementProjector.Step step = StatementProjector.Step.of(building.type(), building.details());
+        String author = journal.line().author();
+        String ref = building.item().batch();
+        int index = building.item().index();
+        boolean told = sees(ref, readModelQueries.state(ref, index));
+        journal.items(step, "", ref, List.of(new Run.Span(index, index)), UnaryOperator.identity());
+        boolean in = building instanceof Assemble;
+        UnaryOperator<ItemState> after = state -> in
+                ? state.withStatus(ItemState.CONSUMED)
+                        .withCustody(new ItemState.Custody("", "", state.place()))
+                        .withUnit("")
+                : state.withStatus(ItemState.RELEASED)
+                        .withCustody(new ItemState.Custody(author, "", state.place()))
+                        .withPlace(step.region())
+                        .withUnit("");
+        PartUse.Deed deed =
+                new PartUse.Deed(journal.line().leaf(), author, journal.line().time(), step.region());
+        for (BatchItems items : building.parts().items()) {
+            List<Run.Span> spans = Run.Span.of(items);
+            for (Run.Span all : spans) {
+                for (Run.Span parts : told ? List.of(all) : seen(items.batch(), all)) {
+                    if (in) {
+                        projectionRepository.insert(PartUse.in(items.batch(), parts, ref, index, deed));
+                    } else {
+                        takeOut(items.batch(), parts, building, deed);
+                    }
+                }
+            }
+            journal.items(step, "", items.batch(), spans, after);
+        }
+        StockWriter stock = new StockWriter(projectionRepository, genealogy, slice, journal);
+        String name = building.item().toString();
+        for (Building.Quantity some : building.parts().stock()) {
+            StockEvent.Flow flow =
+                    in ? new StockEvent.Flow(author, name, some.qty()) : new StockEvent.Flow(name, author, some.qty());
+            stock.write(some.lot(), step, flow, told);
+        }
+        projectionRepository.flush();
+    }
+
+    private boolean sees(String ref, ItemState state) {
+        return slice.own().contains(journal.line().author())
+                || readModelQueries.batch(ref).isPresent()
+                || slice.holds(state);
+    }
+
+    /** The parts that this organisation may see although it may not see the item; neighbours in one span. */
+    private List<Run.Span> seen(String ref, Run.Span parts) {
+        List<Run.Span> left = List.of(parts);
+        for (Run run :
+                Run.within(readModelQueries.runs(ref, parts.first(), parts.last()), parts.first(), parts.last())) {
+            if (!sees(ref, run.state())) {
+                left = left.stream()
+                        .flatMap(span -> span.without(run.span()).stream())
+                        .toList();
+            }
+        }
+        return left;
+    }
+
+    private void takeOut(String ref, Run.Span parts, Building building, PartUse.Deed deed) {
+        String parentRef = building.item().batch();
+        int parentIndex = building.item().index();
+        List<Run.Span> untold = List.of(parts);
+        for (PartUse use : genealogy.inside(ref, parts, parentRef, parentIndex)) {
+            Run.Span gone = use.parts().and(parts).orElseThrow();
+            untold =
+                    untold.stream().flatMap(span -> span.without(gone).stream()).toList();
+            use.takeOut(gone, deed).forEach(projectionRepository::insert);
+        }
+        untold.forEach(span -> projectionRepository.insert(PartUse.out(ref, span, parentRef, parentIndex, deed)));
+    }
+}

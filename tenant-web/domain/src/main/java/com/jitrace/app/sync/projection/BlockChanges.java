@@ -1,0 +1,179 @@
+package com.jitrace.app.sync.projection;
+
+import com.jitrace.app.sync.readmodel.BatchQueries;
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.ReadModelQueries;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.RunBuffer;
+import com.jitrace.app.sync.readmodel.RunTable;
+import com.jitrace.app.sync.readmodel.RunTableRepository;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.chain.entry.BatchItems;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The rows that one block changes in a read model, collected so that many are written by one statement. */
+final class BlockChanges {
+    private final ReadModelQueries readModelQueries;
+
+    private final RunBuffer runs;
+
+    private final ProjectionRepository projectionRepository;
+
+    private final BatchQueries batchQueries;
+    private final ItemEventRepository itemEventRepository;
+    private final UnitRepository unitRepository;
+    private final SumWriter sums;
+    private final List<ItemEvent> steps = new ArrayList<>();
+    private final Map<String, Boolean> ownBatches = new HashMap<>();
+    private final Map<String, Optional<RecallFlag>> unitRecalls = new HashMap<>();
+    private Optional<Boolean> anyUnitRecalled = Optional.empty();
+    private final Set<String> unknownUnits = new HashSet<>();
+    private boolean copiedRecall;
+
+    BlockChanges(
+            ProjectionRepository projectionRepository,
+            ShipmentRepository shipmentRepository,
+            BatchQueries batchQueries,
+            ItemEventRepository itemEventRepository,
+            ReadModelQueries readModelQueries,
+            RunTableRepository runTableRepository,
+            UnitRepository unitRepository) {
+        this.projectionRepository = projectionRepository;
+        this.sums = new SumWriter(projectionRepository, shipmentRepository, batchQueries);
+        this.batchQueries = batchQueries;
+        this.itemEventRepository = itemEventRepository;
+        this.unitRepository = unitRepository;
+
+        this.readModelQueries = readModelQueries;
+
+        this.runs = runTableRepository.buffer(RunTable.READ_MODEL);
+    }
+
+    RunBuffer runs() {
+        return runs;
+    }
+
+    SumWriter sums() {
+        return sums;
+    }
+
+    void add(ItemEvent step) {
+        steps.add(step);
+    }
+
+    /** Stores the recall of items that have left a recalled unit. */
+    void addCopy(RecallFlag flag) {
+        projectionRepository.insert(flag);
+        copiedRecall = true;
+    }
+
+    boolean hasCopiedRecall() {
+        return copiedRecall;
+    }
+
+    /** Looks up together the items that the block names. A batch that is not found may still be issued in the block. */
+    void preload(List<BatchItems> items) {
+        runs.preload(items);
+        Set<String> refs = items.stream().map(BatchItems::batch).collect(Collectors.toSet());
+        if (refs.size() > 1) {
+            batchQueries.productsByRef(refs).keySet().forEach(ref -> ownBatches.put(ref, true));
+        }
+    }
+
+    /** Looks up together the units that the next entries pack into. */
+    void preloadUnits(List<String> ids) {
+        if (ids.size() > 1) {
+            unknownUnits.addAll(ids);
+            projectionRepository.knownUnits(ids).forEach(unknownUnits::remove);
+        }
+    }
+
+    /** If it is empty, the caller creates the unit. */
+    Optional<PackedUnit> unitToPack(String id) {
+        return unknownUnits.remove(id) ? Optional.empty() : unitRepository.find(id);
+    }
+
+    /** Whether this organisation issued the batch. */
+    boolean isOwn(String ref) {
+        return ownBatches.computeIfAbsent(
+                ref, unknown -> readModelQueries.batch(ref).isPresent());
+    }
+
+    /** The oldest recall in force of a unit, or of one around it. */
+    Optional<RecallFlag> recallOf(String unit) {
+        if (anyUnitRecalled.isEmpty()) {
+            anyUnitRecalled = Optional.of(projectionRepository.hasUnitRecall());
+        }
+        return anyUnitRecalled.get()
+                ? unitRecalls.computeIfAbsent(
+                        unit, unknown -> unitRepository.recalls(unit).stream().findFirst())
+                : Optional.empty();
+    }
+
+    /**
+     * Makes the changes visible to queries. It also empties the session: every query checks all its entities for changes, so the time for a block of
+     * thousands of statements would grow with the square of their number.
+     */
+    void flush() {
+        runs.flush();
+        itemEventRepository.insert(steps);
+        steps.clear();
+        unitRecalls.clear();
+        anyUnitRecalled = Optional.empty();
+        projectionRepository.flush();
+        projectionRepository.clear();
+    }
+
+    /** Holds what each {@link BlockChanges} needs, so that its callers do not. */
+    @Dependent
+    static class Factory {
+        private final ShipmentRepository shipmentRepository;
+        private final ProjectionRepository projectionRepository;
+
+        private final BatchQueries batchQueries;
+        private final ItemEventRepository itemEventRepository;
+        private final ReadModelQueries readModelQueries;
+        private final RunTableRepository runTableRepository;
+        private final UnitRepository unitRepository;
+
+        @Inject
+        Factory(
+                ProjectionRepository projectionRepository,
+                ShipmentRepository shipmentRepository,
+                BatchQueries batchQueries,
+                ItemEventRepository itemEventRepository,
+                ReadModelQueries readModelQueries,
+                RunTableRepository runTableRepository,
+                UnitRepository unitRepository) {
+            this.projectionRepository = projectionRepository;
+            this.shipmentRepository = shipmentRepository;
+            this.batchQueries = batchQueries;
+            this.itemEventRepository = itemEventRepository;
+            this.readModelQueries = readModelQueries;
+            this.runTableRepository = runTableRepository;
+            this.unitRepository = unitRepository;
+        }
+
+        BlockChanges create() {
+            return new BlockChanges(
+                    projectionRepository,
+                    shipmentRepository,
+                    batchQueries,
+                    itemEventRepository,
+                    readModelQueries,
+                    runTableRepository,
+                    unitRepository);
+        }
+    }
+}

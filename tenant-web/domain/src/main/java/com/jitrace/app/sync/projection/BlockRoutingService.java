@@ -1,0 +1,103 @@
+package com.jitrace.app.sync.projection;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationActivity;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.sync.routing.BlockAudienceRepository;
+import com.jitrace.app.sync.routing.BlockPart;
+import com.jitrace.app.sync.routing.BlockRouter;
+import com.jitrace.app.sync.routing.ParsedBlockCache;
+import com.jitrace.chain.gateway.Head;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+
+/** Projects new blocks into the control database, and finds the organisations that they concern. */
+@ApplicationScoped
+class BlockRoutingService {
+    private record Routed(long height, Map<OrganisationId, BlockAudienceRepository.Share> concerned) {}
+
+    private final Databases databases;
+    private final ParsedBlockCache parsedBlockCache;
+    private final OrganisationActivity activity;
+    private final ProjectionProgress progress;
+    private final ProjectionBarrier barrier;
+    private final BatchOwnerRepository batchOwnerRepository;
+    private final BlockAudienceRepository blockAudienceRepository;
+    private final BlockRouter.Factory blockRouterFactory;
+    private final ReentrantLock routing = new ReentrantLock();
+
+    /** The last block whose audience this node has woken; at a start, {@link ReadModelCatchUpTask} finds those that earlier blocks left behind. */
+    private OptionalLong announced = OptionalLong.empty();
+
+    @Inject
+    BlockRoutingService(
+            Databases databases,
+            ParsedBlockCache parsedBlockCache,
+            OrganisationActivity activity,
+            ProjectionProgress progress,
+            ProjectionBarrier barrier,
+            BatchOwnerRepository batchOwnerRepository,
+            BlockAudienceRepository blockAudienceRepository,
+            BlockRouter.Factory blockRouterFactory) {
+        this.databases = databases;
+        this.parsedBlockCache = parsedBlockCache;
+        this.activity = activity;
+        this.progress = progress;
+        this.barrier = barrier;
+        this.batchOwnerRepository = batchOwnerRepository;
+        this.blockAudienceRepository = blockAudienceRepository;
+        this.blockRouterFactory = blockRouterFactory;
+    }
+
+    /** Routes up to the newest certified block, and passes on each organisation that has to follow. */
+    void route(Consumer<OrganisationId> wake) {
+        routing.lock();
+        try {
+            Head head = parsedBlockCache.head();
+            while (announced.orElse(-1) < head.height()) {
+                Routed routed = databases.bookkeeping(() -> routeSome(head.height()));
+                announced = OptionalLong.of(routed.height());
+                progress.routed(
+                        routed.height(),
+                        routed.height() == head.height()
+                                ? head.time()
+                                : parsedBlockCache.at(routed.height()).time(),
+                        routed.concerned());
+                barrier.routed(routed.height(), routed.concerned());
+                routed.concerned().keySet().forEach(wake);
+            }
+        } finally {
+            routing.unlock();
+        }
+    }
+
+    /** Another web node may have routed these blocks already. */
+    private Routed routeSome(long head) {
+        ControlCursor cursor = batchOwnerRepository.lockCursor();
+        long from = announced.orElse(cursor.routedHeight());
+        boolean routedElsewhere = from < cursor.routedHeight();
+        Set<String> receivers = new HashSet<>();
+        BlockLimit limit = new BlockLimit();
+        while (cursor.routedHeight() < head && !limit.isReached()) {
+            BlockPart block = parsedBlockCache.at(cursor.routedHeight() + 1);
+            if (block.height() > cursor.height()) {
+                batchOwnerRepository.apply(block);
+                cursor.moveTo(block.height());
+            }
+            receivers.addAll(blockRouterFactory.create(block).route());
+            cursor.routed(block.height());
+            limit.count(block);
+        }
+        long reached = Math.min(head, cursor.routedHeight());
+        Map<OrganisationId, BlockAudienceRepository.Share> concerned = blockAudienceRepository.organisations(
+                from, reached, party -> routedElsewhere || receivers.contains(party));
+        activity.noteUse(concerned.keySet());
+        return new Routed(reached, concerned);
+    }
+}

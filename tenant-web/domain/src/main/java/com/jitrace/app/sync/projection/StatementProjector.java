@@ -1,0 +1,178 @@
+package com.jitrace.app.sync.projection;
+
+import com.jitrace.app.sync.readmodel.ItemEvent;
+import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.ItemState;
+import com.jitrace.app.sync.readmodel.PackedUnit;
+import com.jitrace.app.sync.readmodel.RecallFlag;
+import com.jitrace.app.sync.readmodel.Run;
+import com.jitrace.app.sync.readmodel.UnitEvent;
+import com.jitrace.app.sync.readmodel.UnitRepository;
+import com.jitrace.app.sync.routing.EntryPosition;
+import com.jitrace.chain.entry.BatchItems;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Place;
+import com.jitrace.chain.entry.Ranges;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Applies one certified statement to the states and journeys of items and units, as far as this organisation may see them. */
+final class StatementProjector {
+    /**
+     * What an entry does, without the goods.
+     *
+     * @param from the custodian in whose place a brand ships, or ""
+     * @param to the addressee, or ""
+     * @param packing the unit named by a packing entry, or ""
+     * @param ownerKey the key named by an entry about ownership, or ""
+     */
+    record Step(String act, String from, String to, String packing, String ownerKey, Details details) {
+        Step(String act, String to, String packing, Details details) {
+            this(act, "", to, packing, "", details);
+        }
+
+        static Step of(String act, Details details) {
+            return new Step(act, "", "", details);
+        }
+
+        String region() {
+            return details.place().map(Place::region).orElse("");
+        }
+    }
+
+    private final BlockChanges rows;
+
+    private final ChainVisibility slice;
+    private final EntryPosition line;
+    private final ProjectionRepository projectionRepository;
+    private final UnitRepository unitRepository;
+    private final VisibleEntryCollector seen = new VisibleEntryCollector();
+    private int part;
+    private int flags;
+
+    StatementProjector(
+            ProjectionRepository projectionRepository,
+            UnitRepository unitRepository,
+            BlockChanges rows,
+            ChainVisibility slice,
+            EntryPosition line) {
+        this.projectionRepository = projectionRepository;
+        this.unitRepository = unitRepository;
+        this.rows = rows;
+
+        this.slice = slice;
+        this.line = line;
+    }
+
+    EntryPosition line() {
+        return line;
+    }
+
+    VisibleEntryCollector seen() {
+        return seen;
+    }
+
+    boolean isOwn(String party) {
+        return slice.own().contains(party);
+    }
+
+    UnitRepository units() {
+        return unitRepository;
+    }
+
+    /**
+     * Changes items of a batch and adds the step to their journeys. Of items that this organisation may not see, only the unit is updated. Queries
+     * see the changes from the next entry on.
+     *
+     * @param via the moved unit that contains the items, or "" when the entry names the items
+     * @param spans ascending and disjoint
+     */
+    void items(Step step, String via, String ref, List<Run.Span> spans, UnaryOperator<ItemState> after) {
+        boolean all = seesAll(step, ref);
+        rows.runs().preload(ref, spans);
+        for (Run.Span span : spans) {
+            for (Run run : rows.runs().within(ref, span)) {
+                ItemState next = after.apply(run.state());
+                if (!run.state().unit().isEmpty() && next.unit().isEmpty()) {
+                    copyRecallFromUnit(ref, run);
+                }
+                if (all || slice.holds(run.state())) {
+                    ItemEvent event = event(step, via, ref, run);
+                    rows.add(event);
+                    seen.items(ref, run);
+                    rows.sums().changed(ref, run, next, event.happenedAt());
+                }
+            }
+            rows.runs()
+                    .change(
+                            ref,
+                            span,
+                            state -> all || slice.holds(state)
+                                    ? after.apply(state)
+                                    : state.withUnit(after.apply(state).unit()));
+        }
+    }
+
+    private boolean seesAll(Step step, String ref) {
+        return slice.own().contains(line.author()) || slice.own().contains(step.to()) || rows.isOwn(ref);
+    }
+
+    /** Adds the step to the journeys of items that it does not change, because it packs or unpacks the unit around them. */
+    void unchanged(Step step, String via, ItemRun items) {
+        if (seesAll(step, items.ref()) || slice.holds(items.run().state())) {
+            rows.add(event(step, via, items.ref(), items.run()));
+            seen.items(items.ref(), items.run());
+        }
+    }
+
+    /** The runs of items in a unit, at any depth, read so that {@link #items} needs no further query. */
+    List<ItemRun> contents(String unit) {
+        List<ItemRun> contents = units().contents(unit);
+        rows.runs()
+                .preload(contents.stream()
+                        .map(row -> new BatchItems(
+                                row.ref(),
+                                Ranges.of(row.run().first(), row.run().last())))
+                        .toList());
+        return contents;
+    }
+
+    private ItemEvent event(Step step, String via, String ref, Run run) {
+        Optional<Place> place = step.details().place();
+        ItemEvent.Circumstances circumstances = new ItemEvent.Circumstances(
+                step.details().at().orElse(0L),
+                place.map(Place::country).orElse(""),
+                place.map(Place::region).orElse(""),
+                place.flatMap(Place::open).orElse(""));
+        ItemEvent.Id id = new ItemEvent.Id(line.leaf(), part++);
+        return new ItemEvent(id, ref, run.first(), run.last(), step.act(), line.author(), step.to())
+                .of(line.entry(), step.packing(), via)
+                .naming(step.ownerKey())
+                .inPlaceOf(step.from())
+                .withDoc(step.details().doc().orElse(""))
+                .found(run.state())
+                .at(circumstances, line.height(), line.time());
+    }
+
+    /** Items taken out of a recalled unit stay recalled. */
+    private void copyRecallFromUnit(String ref, Run run) {
+        rows.recallOf(run.state().unit()).ifPresent(flag -> {
+            RecallFlag.Target items = new RecallFlag.Target("items", ref, run.first(), run.last());
+            rows.addCopy(flag.about(nextFlag(), items));
+        });
+    }
+
+    RecallFlag.Id nextFlag() {
+        return new RecallFlag.Id(line.leaf(), flags++);
+    }
+
+    /** Adds a step to a unit's history; call it before the unit is changed, because the step stores the state before the entry. */
+    void unit(Step step, PackedUnit unit) {
+        projectionRepository.insert(
+                new UnitEvent(new UnitEvent.Id(line.leaf(), unit.id()), step.act(), line.author(), step.to(), unit)
+                        .of(line.entry(), line.time()));
+        unit.touched(line.leaf());
+        seen.about(unit.id());
+    }
+}

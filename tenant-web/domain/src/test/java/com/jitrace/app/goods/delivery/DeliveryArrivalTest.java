@@ -1,0 +1,35 @@
+package com.jitrace.app.goods.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.delivery.DeliveryArrival.Coming;
+import com.jitrace.app.goods.selection.Pieces;
+import com.jitrace.app.sync.readmodel.Run;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DeliveryArrivalTest {
+    private static final List<Coming> COMING =
+            List.of(coming(0, 9, ""), coming(10, 15, "case1"), coming(16, 21, "case2"));
+
+    /** The chain does not allow taking a piece out of a unit that is under way. */
+    @Test
+    void aPieceOfAUnitBringsTheWholeUnitIn() {
+        DeliveryArrival arrival = DeliveryArrival.of(COMING, Pieces.of("7F3KQ", 8, 14));
+        assertThat(arrival.loose().stretches()).containsExactly(coming(8, 9, "").pieces());
+        assertThat(arrival.units()).containsExactly("case1");
+        assertThat(arrival.inUnits().stretches())
+                .containsExactly(coming(10, 15, "").pieces());
+    }
+
+    @Test
+    void aUnitOfWhichNothingCameStaysUnderWay() {
+        DeliveryArrival arrival = DeliveryArrival.of(COMING, Pieces.of("7F3KQ", 0, 9));
+        assertThat(arrival.units()).isEmpty();
+        assertThat(arrival.inUnits().isEmpty()).isTrue();
+    }
+
+    private static Coming coming(int first, int last, String unit) {
+        return new Coming(new Pieces.Stretch("7F3KQ", new Run.Span(first, last)), unit);
+    }
+}

@@ -1,0 +1,39 @@
+package com.jitrace.app.goods.outcome;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.outcome.RefusedRecordService.Finding;
+import com.jitrace.chain.entry.Details;
+import com.jitrace.chain.entry.Goods;
+import com.jitrace.chain.entry.Ranges;
+import com.jitrace.chain.entry.Return;
+import com.jitrace.chain.entry.Ship;
+import com.jitrace.chain.entry.Statement;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RefusedRecordServiceTest {
+    private static final String ID = "c".repeat(32);
+    private static final List<Statement> STATEMENTS = List.of(
+            new Ship(Goods.items("T2B75", Ranges.of(12, 59)), ID, Details.none()),
+            new Return(Goods.items("T2B75", Ranges.of(7, 7)), Details.none()),
+            new Ship(Goods.unit(ID), ID, Details.none()));
+
+    @Test
+    void theGoodsOfTheRefusedEntryAreNamedWithWhatWasFound() {
+        assertThat(RefusedRecordService.said("entry 0: an item is issued, not released", STATEMENTS))
+                .contains(new RefusedRecordService.Said(Finding.ISSUED, NamedGoods.items("T2B75", 12, 59), true));
+        assertThat(RefusedRecordService.said("entry 1: an item is released, not sold", STATEMENTS))
+                .contains(new RefusedRecordService.Said(Finding.NOT_SOLD, NamedGoods.items("T2B75", 7, 7), false));
+        assertThat(RefusedRecordService.said("entry 2: unit " + ID + " is inside another", STATEMENTS))
+                .contains(new RefusedRecordService.Said(Finding.PACKED, NamedGoods.unit(ID), false));
+    }
+
+    @Test
+    void whatIsNotAboutGoodsIsLeftToTheGeneralAdvice() {
+        assertThat(RefusedRecordService.said("entry 0: product x", STATEMENTS)).isEmpty();
+        assertThat(RefusedRecordService.said("entry 9: an item is issued, not released", STATEMENTS))
+                .isEmpty();
+        assertThat(RefusedRecordService.said("signature", STATEMENTS)).isEmpty();
+    }
+}

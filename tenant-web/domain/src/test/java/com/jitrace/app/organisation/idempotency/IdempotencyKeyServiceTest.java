@@ -1,0 +1,171 @@
+package com.jitrace.app.organisation.idempotency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestOrganisation;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.hibernate.Session;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("mysql")
+class IdempotencyKeyServiceTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final OrganisationId BRAND =
+            TestOrganisation.brand(APPLICATION, "Keyed").id();
+    private static final OrganisationId OTHER =
+            TestOrganisation.brand(APPLICATION, "Keyed neighbour").id();
+    private static final StoredAnswer CREATED = new StoredAnswer(
+            201, Optional.of("/api/v1/products/1"), Optional.of("application/json"), new byte[] {1, 2});
+
+    private final Databases databases = APPLICATION.the(Databases.class);
+    private final IdempotencyKeyService keys = APPLICATION.the(IdempotencyKeyService.class);
+    private final String key = "k" + UUID.randomUUID();
+    private final KeyedRequest request = new KeyedRequest(BRAND, "a".repeat(32), key, "0".repeat(64));
+
+    @Test
+    void workKeyAndAnswerAreCommittedTogether() {
+        try (KeyedAttempt attempt = begin(keys, request)) {
+            work(BRAND);
+            assertThat(elsewhere(() -> worked(BRAND))).isZero();
+            assertThat(elsewhere(() -> keys.open(request))).isEqualTo(new KeyState.InProgress());
+            attempt.finish(CREATED);
+        }
+        assertThat(worked(BRAND)).isOne();
+        assertThat(keys.open(request))
+                .isInstanceOfSatisfying(
+                        KeyState.Answered.class,
+                        again -> assertThat(again.answer())
+                                .usingRecursiveComparison()
+                                .isEqualTo(CREATED));
+    }
+
+    @Test
+    void workThatEndsWithoutAnAnswerLeavesNothingAndTheKeyIsFree() {
+        AtomicInteger announced = new AtomicInteger();
+        try (KeyedAttempt attempt = begin(keys, request)) {
+            databases.of(BRAND, session -> {
+                databases.afterCommit(announced::incrementAndGet);
+                return insert(session);
+            });
+        }
+        assertThat(worked(BRAND)).isZero();
+        assertThat(announced).hasValue(0);
+        begin(keys, request).close();
+    }
+
+    @Test
+    void ofTwoNodesWithTheSameKeyOnlyTheFirstToFinishHasWorked() {
+        try (KeyedAttempt slow = begin(keys, request)) {
+            work(BRAND);
+            elsewhere(() -> answer(anotherNode(), request));
+            slow.finish(new StoredAnswer(200, Optional.empty(), Optional.empty(), new byte[0]));
+            assertThat(slow.wasOvertaken()).isTrue();
+        }
+        assertThat(worked(BRAND)).isZero();
+        assertThat(keys.open(request))
+                .isInstanceOfSatisfying(
+                        KeyState.Answered.class,
+                        again -> assertThat(again.answer().status()).isEqualTo(201));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void workOfSeveralTransactionsIsNotRepeatedAfterACrashAndDoesNotStayInProgress(boolean inAnotherDatabase) {
+        OrganisationId changed = inAnotherDatabase ? OTHER : BRAND;
+        try (KeyedAttempt crashed = begin(keys, request)) {
+            work(changed);
+            assertThat(worked(changed)).isOne();
+            IdempotencyKeyService restarted = anotherNode();
+            assertThat(elsewhere(() -> restarted.open(request))).isEqualTo(new KeyState.InProgress());
+            APPLICATION.clock().move(IdempotencyKeyService.RUNNING_MAX);
+            assertThat(elsewhere(() -> restarted.open(request))).isEqualTo(new KeyState.Interrupted());
+            crashed.finish(CREATED);
+        }
+        assertThat(keys.open(request)).isInstanceOf(KeyState.Answered.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anErrorAfterACommitDoesNotFreeTheKey(boolean inAnotherDatabase) {
+        OrganisationId changed = inAnotherDatabase ? OTHER : BRAND;
+        try (KeyedAttempt failing = begin(keys, request)) {
+            work(changed);
+            assertThat(worked(changed)).isOne();
+            failing.abandon();
+        }
+        APPLICATION.clock().move(IdempotencyKeyService.RUNNING_MAX);
+
+        assertThat(elsewhere(() -> keys.open(request))).isEqualTo(new KeyState.Interrupted());
+    }
+
+    @Test
+    void aKeyBelongsToOneRequestOfOneAccountAndDiffersInCase() {
+        answer(keys, request);
+        assertThat(keys.open(new KeyedRequest(BRAND, request.accountId(), key, "1".repeat(64))))
+                .isEqualTo(new KeyState.Conflict());
+        begin(keys, new KeyedRequest(BRAND, "b".repeat(32), key, request.hash()))
+                .close();
+        begin(keys, new KeyedRequest(BRAND, request.accountId(), key.toUpperCase(Locale.ROOT), request.hash()))
+                .close();
+    }
+
+    @Test
+    void anAnswerIsForgottenAfterAWeek() {
+        answer(keys, request);
+        APPLICATION.clock().move(Duration.ofDays(6));
+        assertThat(keys.open(request)).isInstanceOf(KeyState.Answered.class);
+        APPLICATION.clock().move(Duration.ofDays(2));
+        APPLICATION.upkeep();
+        begin(keys, request).close();
+    }
+
+    private IdempotencyKeyService anotherNode() {
+        return new IdempotencyKeyService(
+                databases, APPLICATION.clock(), APPLICATION.the(IdempotencyKeyRepository.class));
+    }
+
+    private static KeyedAttempt begin(IdempotencyKeyService node, KeyedRequest request) {
+        KeyState state = node.open(request);
+        assertThat(state).isInstanceOf(KeyState.Unused.class);
+        return ((KeyState.Unused) state).attempt();
+    }
+
+    private static boolean answer(IdempotencyKeyService node, KeyedRequest request) {
+        try (KeyedAttempt attempt = begin(node, request)) {
+            attempt.finish(CREATED);
+        }
+        return true;
+    }
+
+    private void work(OrganisationId organisation) {
+        databases.of(organisation, this::insert);
+    }
+
+    private boolean insert(Session session) {
+        Sql.of("INSERT INTO event_cursor (subscriber) VALUES (?)", key).execute(session);
+        return true;
+    }
+
+    private long worked(OrganisationId organisation) {
+        return databases.of(
+                organisation, Sql.of("SELECT COUNT(*) FROM event_cursor WHERE subscriber = ?", key)::number);
+    }
+
+    private static <T> T elsewhere(Supplier<T> work) {
+        return CompletableFuture.supplyAsync(work, task -> new Thread(task).start())
+                .join();
+    }
+}

@@ -1,0 +1,71 @@
+package com.jitrace.app.supply.recall;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.approval.ApprovalService;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import com.jitrace.app.testing.TestOrganisation;
+import com.jitrace.chain.entry.Scope;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class RecallAnswerServiceTest {
+    private static final TestApplication APPLICATION = TestApplication.running();
+
+    private final RecallAnswerService recallAnswerService = APPLICATION.the(RecallAnswerService.class);
+    private final RecallService recallService = APPLICATION.the(RecallService.class);
+    private final TestChannel wine = TestChannel.of("Recalled wine");
+
+    private RecallService.Published recalled(Scope scope) {
+        RecallService.Asked asked = (RecallService.Asked)
+                wine.asBrand(() -> recallService.ask(List.of(scope), new RecallNotice("Glass", "Bring it back")));
+        assertThat(wine.asBrand(recallService::waiting))
+                .extracting(RecallService.Requested::kind)
+                .containsExactly("recall");
+        SignedIn second =
+                new SignedIn("2".repeat(32), wine.brand().id().value(), "Second", "Estate", Set.of(Role.BRAND_ADMIN));
+        APPLICATION.as(second, () -> APPLICATION.the(ApprovalService.class).decide(asked.approvalId(), true));
+        APPLICATION.settle();
+        assertThat(wine.asBrand(recallService::waiting)).isEmpty();
+        return wine.asBrand(recallService::published).getFirst();
+    }
+
+    @Test
+    void aHolderIsAskedAboutItsShareAndNoOtherCanAnswerForIt() {
+        wine.ship(wine.items(0, 9));
+        wine.receive(wine.items(0, 9));
+        Scope scope = new Scope.OfItems(new Selection.OfRanges(List.of(wine.items(0, 1), wine.items(8, 19))).items());
+        RecallService.Published recall = recalled(scope);
+        String party = wine.shop().party(wine.brand());
+        TestOrganisation other = TestChannel.authorised("Bystander");
+
+        assertThat(recall.scope()).as("what lifting it names").isEqualTo(scope);
+        assertThat(wine.asShop(recallAnswerService::questions))
+                .extracting(RecallAnswerService.HolderQuestion::items)
+                .containsExactly(4L);
+        assertThat(other.as(Role.DISTRIBUTOR, recallAnswerService::questions)).isEmpty();
+        for (String named : List.of(party, other.party(wine.brand()))) {
+            assertThat(other.as(
+                            Role.DISTRIBUTOR,
+                            () -> recallAnswerService.answer(named, recall.id(), RecallProgress.Answer.BACK)))
+                    .isFalse();
+        }
+        assertThat(wine.asShop(() -> recallAnswerService.answer(party, recall.id(), RecallProgress.Answer.HELD)))
+                .isTrue();
+        assertThat(wine.asBrand(() -> recallAnswerService.progress(recall.id()))
+                        .orElseThrow()
+                        .answers())
+                .isEqualTo(Map.of(
+                        party,
+                        new RecallProgress.Reply(
+                                RecallProgress.Answer.HELD,
+                                4,
+                                APPLICATION.clock().millis())));
+    }
+}

@@ -1,0 +1,67 @@
+package com.jitrace.app.sync.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.organisation.tenancy.DatabaseUpgrader;
+import com.jitrace.app.organisation.tenancy.Databases;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.testing.TestChannel;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("mysql")
+class ReadModelRebuildTaskTest {
+    private final TestApplication application = TestApplication.running();
+    private final Databases databases = application.the(Databases.class);
+    private final TestChannel channel = TestChannel.unshared("Rebuilt");
+    private final OrganisationId brand = channel.brand().id();
+
+    @Test
+    void aRequestedRebuildWaitsForOlderNodesAndNoQueryMeetsAHalfBuiltModel() {
+        String digest = databases.inTransaction(brand, application.the(ProjectionRepository.class)::digest);
+        databases.of(brand, session -> {
+            Sql.of("DELETE FROM rm_lot").execute(session);
+            Sql.of("INSERT INTO read_model_rebuild VALUES (99)").execute(session);
+            return true;
+        });
+        application.clock().move(Duration.ofMinutes(4));
+        shiftStoredVersion(1);
+        application.the(DatabaseUpgrader.class).announceIfOlder();
+        shiftStoredVersion(-1);
+        application.upkeep();
+        assertThat(rowsOf("rm_lot")).isZero();
+
+        application.clock().move(Duration.ofMinutes(4));
+        Set<Long> runsSeen = new HashSet<>(Set.of(rowsOf("rm_run")));
+        CompletableFuture<?> upkeep = CompletableFuture.runAsync(application::upkeep);
+        while (!upkeep.isDone()) {
+            runsSeen.add(rowsOf("rm_run"));
+        }
+        upkeep.join();
+
+        assertThat(runsSeen).containsExactly(2L);
+        assertThat(databases.<String>inTransaction(brand, application.the(ProjectionRepository.class)::digest))
+                .isEqualTo(digest);
+        assertThat(rowsOf("read_model_rebuild")).isZero();
+        channel.ship(channel.items(0, 1));
+        assertThat(rowsOf("rm_run")).isEqualTo(3);
+    }
+
+    private long rowsOf(String table) {
+        return databases.read(brand, Sql.of("SELECT COUNT(*) FROM " + table)::number);
+    }
+
+    private void shiftStoredVersion(int by) {
+        databases.control(session -> {
+            Sql.of("UPDATE organisation_schema SET read_model_version = read_model_version + ?", by)
+                    .execute(session);
+            return true;
+        });
+    }
+}

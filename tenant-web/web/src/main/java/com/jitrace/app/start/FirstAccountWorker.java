@@ -1,0 +1,35 @@
+package com.jitrace.app.start;
+
+import com.jitrace.app.organisation.background.BackgroundWorker;
+import com.jitrace.app.start.demo.DemoSeeding;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
+/** Lets the first people into an installation: creates the demo data, or else writes the links for operators and waits for the first brand. */
+@ApplicationScoped
+class FirstAccountWorker implements BackgroundWorker {
+    private final Settings settings;
+    private final DemoSeeding demo;
+    private final OperatorLinks operators;
+    private final FirstBrandRequests firstBrand;
+
+    @Inject
+    FirstAccountWorker(Settings settings, DemoSeeding demo, OperatorLinks operators, FirstBrandRequests firstBrand) {
+        this.firstBrand = firstBrand;
+        this.settings = settings;
+        this.demo = demo;
+        this.operators = operators;
+    }
+
+    @Override
+    public void start(Threads threads) {
+        if (settings.demo()) {
+            demo.start(threads);
+        } else {
+            threads.start("operators", () -> {
+                operators.write();
+                firstBrand.serve();
+            });
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package com.jitrace.app.web.console.account;
+
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.PasswordResetService;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.grantor.UnconfirmedAccessFinder;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Todo;
+import com.jitrace.app.web.console.layout.TodoSource;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Lists on the home page the access that waits for this person's confirmation. */
+@Dependent
+class AccessTodoSource implements TodoSource {
+    private final UnconfirmedAccessFinder unconfirmedAccessFinder;
+    private final PasswordResetService passwordResetService;
+    private final AccountService accountService;
+    private final Shell shell;
+
+    @Inject
+    AccessTodoSource(
+            UnconfirmedAccessFinder unconfirmedAccessFinder,
+            PasswordResetService passwordResetService,
+            AccountService accountService,
+            Shell shell) {
+        this.unconfirmedAccessFinder = unconfirmedAccessFinder;
+        this.passwordResetService = passwordResetService;
+        this.accountService = accountService;
+        this.shell = shell;
+    }
+
+    @Override
+    public List<Todo> forPerson(SignedIn who) {
+        if (who.has(Role.OPERATOR)) {
+            return passwordResetService.toConfirm().stream()
+                    .map(link -> new Todo(
+                            shell.say("password.link-waiting", link.organisation()),
+                            "/console/organisations.xhtml",
+                            true))
+                    .toList();
+        }
+        List<Todo> all = unconfirmedAccessFinder.of(who.organisation()).stream()
+                .map(lapse -> new Todo(shell.say("notice." + lapse.notification()), lapse.page(), true))
+                .distinct()
+                .toList();
+        return all.isEmpty()
+                        || accountService.administrators(who.organisation()).contains(who.accountId())
+                ? all
+                : List.of();
+    }
+}

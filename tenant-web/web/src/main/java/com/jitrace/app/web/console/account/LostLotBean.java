@@ -1,0 +1,60 @@
+package com.jitrace.app.web.console.account;
+
+import com.jitrace.app.restore.LostLotNamingService;
+import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.layout.PageAddress;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+
+/** Names a lot that a restore has lost. */
+@Named
+@RequestScoped
+public class LostLotBean {
+    private final LostLotNamingService lostLotNamingService;
+    private final ListMessages messages;
+    private final PageAddress pageAddress;
+    private String lot = "";
+    private String expires = "";
+    private boolean neverExpires;
+
+    @Inject
+    LostLotBean(LostLotNamingService lostLotNamingService, ListMessages messages, PageAddress pageAddress) {
+        this.lostLotNamingService = lostLotNamingService;
+        this.messages = messages;
+        this.pageAddress = pageAddress;
+    }
+
+    public @Nullable String name() {
+        return messages.tell(
+                "restore",
+                "restore.lot-named",
+                lostLotNamingService.name(
+                        pageAddress.text("id"), new LostLotNamingService.Form(lot, expires, neverExpires)));
+    }
+
+    public String getLot() {
+        return lot;
+    }
+
+    public void setLot(@Nullable String lot) {
+        this.lot = lot == null ? "" : lot;
+    }
+
+    public String getExpires() {
+        return expires;
+    }
+
+    public void setExpires(@Nullable String expires) {
+        this.expires = expires == null ? "" : expires;
+    }
+
+    public boolean isNeverExpires() {
+        return neverExpires;
+    }
+
+    public void setNeverExpires(boolean neverExpires) {
+        this.neverExpires = neverExpires;
+    }
+}

@@ -1,0 +1,66 @@
+package com.jitrace.app.web.console.care;
+
+import com.jitrace.app.consumer.service.CareRefusal;
+import com.jitrace.app.consumer.service.WorkshopSaleService;
+import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.goods.MovementResultMessages;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.time.LocalDate;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the sale of the item in the address. */
+@Named
+@RequestScoped
+public class WorkshopSaleBean {
+    private final PlaceForm place = new PlaceForm();
+    private String day = "";
+
+    private final WorkshopSaleService sales;
+    private final MovementResultMessages movementResultMessages;
+    private final PageAddress pageAddress;
+    private final Shell shell;
+
+    @Inject
+    WorkshopSaleBean(
+            WorkshopSaleService sales,
+            MovementResultMessages movementResultMessages,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.sales = sales;
+        this.movementResultMessages = movementResultMessages;
+        this.pageAddress = pageAddress;
+        this.shell = shell;
+    }
+
+    public @Nullable String report() {
+        if (place.unread()) {
+            return movementResultMessages.noPlace(place);
+        } else if (place.where().isEmpty()) {
+            return shell.refuseAt("region", shell.say("goods.no-region"));
+        } else if (day.isEmpty()) {
+            return shell.refuseAt("sold-on", shell.say(CareRefusal.SALE_DAY.textKey()));
+        }
+        Optional<CareRefusal> refusal =
+                sales.report(pageAddress.text("code"), place.where().orElseThrow(), LocalDate.parse(day));
+        return refusal.isPresent()
+                ? shell.refuse(shell.say(refusal.get().textKey()))
+                : shell.go("service?code=" + pageAddress.encoded(pageAddress.text("code")), "service.sale-reported");
+    }
+
+    public PlaceForm getPlace() {
+        return place;
+    }
+
+    public String getDay() {
+        return day;
+    }
+
+    public void setDay(@Nullable String day) {
+        this.day = day == null ? "" : day;
+    }
+}

@@ -1,0 +1,91 @@
+package com.jitrace.app.web.console.cases;
+
+import com.jitrace.app.channel.casework.CaseDecision;
+import com.jitrace.app.channel.casework.CaseDecisionService;
+import com.jitrace.app.channel.casework.CaseStepResult;
+import com.jitrace.app.channel.question.PartnerQuestionService;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the partner of a case, and decides it. */
+@Named
+@RequestScoped
+public class CaseDecisionBean {
+    private final CaseDecisionService caseDecisionService;
+    private final PartnerQuestionService partnerQuestionService;
+    private final CasePage page;
+    private final PageAddress pageAddress;
+    private final Shell shell;
+    private String reason = "";
+    private String question = "";
+
+    @Inject
+    CaseDecisionBean(
+            CaseDecisionService caseDecisionService,
+            PartnerQuestionService partnerQuestionService,
+            CasePage page,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.caseDecisionService = caseDecisionService;
+        this.partnerQuestionService = partnerQuestionService;
+        this.page = page;
+        this.pageAddress = pageAddress;
+        this.shell = shell;
+    }
+
+    /** A decision with what follows from it. */
+    public record DecisionChoice(String name, String label, String effect) {}
+
+    public List<DecisionChoice> choices() {
+        return CaseDecision.of(page.alert()).stream()
+                .map(one -> new DecisionChoice(
+                        one.name(),
+                        shell.say("alert.decision." + one),
+                        shell.say(one.mark(page.alert())
+                                .map(mark -> "code-mark." + mark + ".effect")
+                                .orElse("case.effect." + one))))
+                .toList();
+    }
+
+    public @Nullable String decide() {
+        Optional<CaseDecision> chosen = Stream.of(CaseDecision.values())
+                .filter(one -> one.name().equals(pageAddress.text("decision")))
+                .findFirst();
+        return page.after(
+                chosen.map(decision -> caseDecisionService.decide(page.id(), decision, reason))
+                        .orElse(CaseStepResult.WRONG_DECISION),
+                "case.decided");
+    }
+
+    public @Nullable String ask() {
+        return page.after(
+                partnerQuestionService.ask(
+                        page.id(), question, !pageAddress.text("with-items").isEmpty()),
+                "case.asked",
+                page.alert().partnerName());
+    }
+
+    public String getReason() {
+        return reason;
+    }
+
+    public void setReason(@Nullable String reason) {
+        this.reason = Objects.requireNonNullElse(reason, "");
+    }
+
+    public String getQuestion() {
+        return question;
+    }
+
+    public void setQuestion(@Nullable String question) {
+        this.question = Objects.requireNonNullElse(question, "");
+    }
+}

@@ -1,0 +1,61 @@
+package com.jitrace.app.web.console.cases;
+
+import com.jitrace.app.channel.casework.CaseStepResult;
+import com.jitrace.app.channel.casework.CaseViewService;
+import com.jitrace.app.consumer.report.ReportHandlingService;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** Closes the reports of a case with one answer; those that came after the page was shown stay open. */
+@Named
+@RequestScoped
+public class CaseReportsBean {
+    private final CaseViewService caseViewService;
+    private final ReportHandlingService reportHandlingService;
+    private final CasePage page;
+    private final PageAddress pageAddress;
+    private final Shell shell;
+    private String answer = "";
+
+    @Inject
+    CaseReportsBean(
+            CaseViewService caseViewService,
+            ReportHandlingService reportHandlingService,
+            CasePage page,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.caseViewService = caseViewService;
+        this.reportHandlingService = reportHandlingService;
+        this.page = page;
+        this.pageAddress = pageAddress;
+        this.shell = shell;
+    }
+
+    /** The cases of a report, for its page. */
+    public List<Long> casesOf(String report) {
+        return caseViewService.list(report);
+    }
+
+    public @Nullable String close() {
+        OptionalInt closed = reportHandlingService.close(
+                caseViewService.unclosedReports(page.id(), pageAddress.number("until", 0)), answer);
+        return closed.isPresent()
+                ? page.after(CaseStepResult.DONE, "reports.closed-many", closed.getAsInt())
+                : shell.refuse(shell.say("reports.answer-needed", ReportHandlingService.ANSWER_CHARACTERS_MAX));
+    }
+
+    public String getAnswer() {
+        return answer;
+    }
+
+    public void setAnswer(@Nullable String answer) {
+        this.answer = Objects.requireNonNullElse(answer, "");
+    }
+}

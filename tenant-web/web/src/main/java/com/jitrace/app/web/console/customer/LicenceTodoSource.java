@@ -1,0 +1,69 @@
+package com.jitrace.app.web.console.customer;
+
+import com.jitrace.app.governance.customer.CustomerAccount;
+import com.jitrace.app.governance.customer.CustomerAccountService;
+import com.jitrace.app.governance.customer.ExpiringLicenceFinder;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Todo;
+import com.jitrace.app.web.console.layout.TodoSource;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Puts a brand's warnings on its first page, and requests and ending licences on the operators'. */
+@Dependent
+public class LicenceTodoSource implements TodoSource {
+    private static final int LINES_MAX = 10;
+
+    private final CustomerAccountService customerAccountService;
+    private final ExpiringLicenceFinder expiringLicenceFinder;
+    private final CustomerWords words;
+    private final Shell shell;
+
+    @Inject
+    LicenceTodoSource(
+            CustomerAccountService customerAccountService,
+            ExpiringLicenceFinder expiringLicenceFinder,
+            CustomerWords words,
+            Shell shell) {
+        this.customerAccountService = customerAccountService;
+        this.expiringLicenceFinder = expiringLicenceFinder;
+        this.words = words;
+        this.shell = shell;
+    }
+
+    @Override
+    public List<Todo> forPerson(SignedIn who) {
+        if (who.has(Role.OPERATOR)) {
+            return Stream.concat(requests().limit(LINES_MAX), ends().limit(LINES_MAX))
+                    .toList();
+        }
+        if (!who.has(Role.BRAND_ADMIN) && !who.has(Role.BRAND_USER)) {
+            return List.of();
+        }
+        CustomerAccount own = customerAccountService.own();
+        boolean stopped = own.suspension().isPresent() || own.balance().left() == 0;
+        return words.warnings(own).stream()
+                .map(warning -> new Todo(warning, "/console/licence.xhtml", stopped))
+                .toList();
+    }
+
+    private Stream<Todo> requests() {
+        return customerAccountService.requests().stream()
+                .filter(one -> !one.proposed())
+                .map(one -> new Todo(
+                        shell.say("notice.licence.requested", one.brandName()),
+                        "/console/customer.xhtml?id=" + one.brand()));
+    }
+
+    private Stream<Todo> ends() {
+        return expiringLicenceFinder.all().stream()
+                .filter(one -> !one.past())
+                .map(one -> new Todo(
+                        shell.say("customers.ends", one.brandName(), shell.minute(one.until())),
+                        "/console/customer.xhtml?id=" + one.brand()));
+    }
+}

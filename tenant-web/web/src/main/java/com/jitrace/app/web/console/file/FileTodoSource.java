@@ -1,0 +1,37 @@
+package com.jitrace.app.web.console.file;
+
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.importing.FileImportService;
+import com.jitrace.app.web.console.layout.Navigation;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Todo;
+import com.jitrace.app.web.console.layout.TodoSource;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Reminds a person on the home page of a file that was uploaded and not recorded. */
+@Dependent
+class FileTodoSource implements TodoSource {
+    private final FileImportService fileImportService;
+    private final Navigation navigation;
+    private final Shell shell;
+
+    @Inject
+    FileTodoSource(FileImportService fileImportService, Navigation navigation, Shell shell) {
+        this.fileImportService = fileImportService;
+        this.navigation = navigation;
+        this.shell = shell;
+    }
+
+    @Override
+    public List<Todo> forPerson(SignedIn who) {
+        return !navigation.allows("file")
+                ? List.of()
+                : fileImportService.unfinished().stream()
+                        .map(file -> new Todo(
+                                shell.say("home.import", shell.say("import.kind." + file.kind())),
+                                FilePage.address(file.id())))
+                        .toList();
+    }
+}

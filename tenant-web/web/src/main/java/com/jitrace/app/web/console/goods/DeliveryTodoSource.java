@@ -1,0 +1,59 @@
+package com.jitrace.app.web.console.goods;
+
+import com.jitrace.app.goods.delivery.DeliveryDecision;
+import com.jitrace.app.goods.delivery.DeliverySettlementService;
+import com.jitrace.app.goods.delivery.ReportedPieces;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Todo;
+import com.jitrace.app.web.console.layout.TodoSource;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Lists damaged and missing pieces on the home page: for the sender until the case is closed, for the receiver when the sender wants them back. */
+@Dependent
+class DeliveryTodoSource implements TodoSource {
+    private static final String LIST = "/console/incoming.xhtml#reports";
+
+    private final DeliverySettlementService deliverySettlementService;
+    private final TraceNames names;
+    private final Shell shell;
+
+    @Inject
+    DeliveryTodoSource(DeliverySettlementService deliverySettlementService, TraceNames names, Shell shell) {
+        this.deliverySettlementService = deliverySettlementService;
+        this.names = names;
+        this.shell = shell;
+    }
+
+    @Override
+    public List<Todo> forPerson(SignedIn who) {
+        if (!who.has(Role.BRAND_ADMIN) && !who.has(Role.BRAND_USER) && !who.has(Role.DISTRIBUTOR)) {
+            return List.of();
+        }
+        Map<String, Integer> pieces = deliverySettlementService.newest().stream()
+                .filter(line -> line.state().isOpen())
+                .filter(line ->
+                        line.byUs() || line.askedBack() && line.decisions().contains(DeliveryDecision.SEND_BACK))
+                .collect(Collectors.groupingBy(
+                        line -> key(line) + " " + line.partner(),
+                        TreeMap::new,
+                        Collectors.summingInt(ReportedPieces::count)));
+        return pieces.entrySet().stream()
+                .map(one -> {
+                    String[] named = one.getKey().split(" ");
+                    return new Todo(shell.say(named[0], one.getValue(), names.party(named[1])), LIST, true);
+                })
+                .toList();
+    }
+
+    private static String key(ReportedPieces line) {
+        return line.byUs() ? "delivery.home." + line.kind() : "delivery.home.asked";
+    }
+}

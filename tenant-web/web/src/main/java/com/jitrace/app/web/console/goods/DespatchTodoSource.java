@@ -1,0 +1,37 @@
+package com.jitrace.app.web.console.goods;
+
+import com.jitrace.app.goods.despatch.DespatchQueries;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Todo;
+import com.jitrace.app.web.console.layout.TodoSource;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Keeps despatches that differ on the home page of both sides. */
+@Dependent
+class DespatchTodoSource implements TodoSource {
+    private static final int SHOWN_MAX = 5;
+
+    private final DespatchQueries despatchQueries;
+    private final Shell shell;
+
+    @Inject
+    DespatchTodoSource(DespatchQueries despatchQueries, Shell shell) {
+        this.despatchQueries = despatchQueries;
+        this.shell = shell;
+    }
+
+    @Override
+    public List<Todo> forPerson(SignedIn who) {
+        if (DespatchQueries.TRADERS.stream().noneMatch(who::has)) {
+            return List.of();
+        }
+        return despatchQueries.list("", true, 0).stream()
+                .limit(SHOWN_MAX)
+                .map(one -> new Todo(
+                        shell.say("despatch.to-mend", one.name()), "/console/despatches.xhtml?id=" + one.id(), true))
+                .toList();
+    }
+}

@@ -1,0 +1,120 @@
+package com.jitrace.app.web.console.goods;
+
+import com.jitrace.app.extension.PackFinding;
+import com.jitrace.app.goods.outcome.BlockedGoods;
+import com.jitrace.app.goods.outcome.NamedGoods;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.outcome.Refusal;
+import com.jitrace.app.goods.outcome.RefusedRecordService;
+import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.layout.PageWarnings;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the result of a movement: the number of recorded items, or the obstacles with the goods concerned. */
+@RequestScoped
+public class MovementResultMessages {
+    private static final int REFUSALS_SHOWN_MAX = 10;
+
+    private final Shell shell;
+    private final DisplayTexts displayTexts;
+    private final PageWarnings warnings;
+
+    @Inject
+    MovementResultMessages(Shell shell, DisplayTexts displayTexts, PageWarnings warnings) {
+        this.warnings = warnings;
+        this.shell = shell;
+        this.displayTexts = displayTexts;
+    }
+
+    /** Goes to the page with a message about the act, or stays and shows what is wrong. */
+    public @Nullable String tell(String page, String act, RecordingResult recorded) {
+        if (recorded instanceof RecordingResult.Waiting waiting
+                && !waiting.leftOut().isEmpty()) {
+            String names = waiting.leftOut().stream()
+                    .limit(REFUSALS_SHOWN_MAX)
+                    .map(goods -> shell.items(goods.toString()))
+                    .collect(Collectors.joining(", "));
+            int items = waiting.leftOut().stream().mapToInt(NamedGoods::count).sum();
+            return shell.go(
+                    page,
+                    "goods.recorded.in-part",
+                    waiting.items(),
+                    items,
+                    waiting.leftOut().size() > REFUSALS_SHOWN_MAX ? names + " …" : names);
+        } else if (recorded instanceof RecordingResult.Waiting waiting) {
+            warnOf(waiting.findings());
+            return shell.go(
+                    page,
+                    "goods.recorded." + act,
+                    waiting.items(),
+                    waiting.unit().map(RecordingResult.Unit::label).orElse(""));
+        }
+        RecordingResult.NotRecorded not = (RecordingResult.NotRecorded) recorded;
+        not.refusals().stream().limit(REFUSALS_SHOWN_MAX).forEach(this::show);
+        int more = not.refusals().size() - REFUSALS_SHOWN_MAX;
+        return more > 0 ? shell.refuse(shell.say("goods.more-troubles", more)) : null;
+    }
+
+    private void show(Refusal refusal) {
+        if (refusal.region().isPresent()) {
+            shell.refuseAt(shell.parameter("place-field"), sentence(refusal));
+        } else {
+            shell.refuse(sentence(refusal));
+        }
+    }
+
+    private String sentence(Refusal refusal) {
+        return refusal.blocked()
+                .map(blocked -> sentence(refusal, blocked))
+                .orElseGet(() -> (refusal.subject().isEmpty() ? "" : shell.items(refusal.subject()) + ": ")
+                        + refusal.sentence(shell.text()));
+    }
+
+    private String sentence(Refusal refusal, BlockedGoods blocked) {
+        String other = blocked.why().namesParty() ? displayTexts.party(blocked.other()) : blocked.other();
+        return refusal.sentence(
+                shell.text(), name(blocked.goods()), blocked.goods().count(), other);
+    }
+
+    /** Shows them on the next page. */
+    public void warnOf(List<PackFinding> findings) {
+        warnings.keep(findings.stream()
+                .map(finding -> finding.text().in(shell.text().language()))
+                .toList());
+    }
+
+    /** The validators' finding about the goods, as a sentence. */
+    String sentence(RefusedRecordService.Said said) {
+        return shell.say(
+                said.some() ? "goods.said-some" : "goods.said",
+                name(said.goods()),
+                shell.say("goods.said." + said.finding().name()));
+    }
+
+    /** The goods in words, with items counted from 1. */
+    private String name(NamedGoods goods) {
+        if (!goods.isItems()) {
+            return shell.say("goods.named-unit", goods.unit());
+        }
+        return shell.say(
+                goods.count() == 1 ? "goods.named-item" : "goods.named-items",
+                goods.ref(),
+                String.valueOf(goods.first() + 1),
+                String.valueOf(goods.last() + 1));
+    }
+
+    /** Shows that the place is unknown, with similar ones. */
+    public @Nullable String noPlace(PlaceForm place) {
+        String near = place.meant(shell.text().language());
+        String typed = place.typed();
+        return shell.refuseAt(
+                shell.parameter("place-field"),
+                near.isEmpty() ? shell.say("goods.place-unknown", typed) : shell.say("goods.place-which", typed, near));
+    }
+}

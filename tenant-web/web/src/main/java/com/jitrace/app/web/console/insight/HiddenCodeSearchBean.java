@@ -1,0 +1,42 @@
+package com.jitrace.app.web.console.insight;
+
+import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.goods.code.HiddenCodeSearchService;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+
+/** Offers a brand's staff the search for the item of a hidden code that they have typed into the search box. */
+@Named
+@RequestScoped
+public class HiddenCodeSearchBean {
+
+    private final HiddenCodeSearchService searches;
+    private final CurrentUser user;
+    private final PageAddress pageAddress;
+    private final Shell shell;
+
+    @Inject
+    HiddenCodeSearchBean(HiddenCodeSearchService searches, CurrentUser user, PageAddress pageAddress, Shell shell) {
+        this.searches = searches;
+        this.user = user;
+        this.pageAddress = pageAddress;
+        this.shell = shell;
+    }
+
+    public boolean isOffered() {
+        return CodeLookup.isHiddenCodeAlone(pageAddress.text("q"))
+                && (user.required().has(Role.BRAND_ADMIN) || user.required().has(Role.BRAND_USER));
+    }
+
+    public @Nullable String start() {
+        return searches.start(pageAddress.text("q")).isPresent()
+                ? shell.go("jobs", "search.hidden.started")
+                : shell.refuse(shell.say("m.refused.MISTYPED"));
+    }
+}

@@ -1,0 +1,67 @@
+package com.jitrace.app.web.console.label;
+
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.printing.PrintReleaseService;
+import com.jitrace.app.web.console.form.PlaceForm;
+import com.jitrace.app.web.console.goods.MovementResultMessages;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Releases the good labels of the print order of {@code ?id=}. */
+@Named
+@RequestScoped
+public class PrintReleaseBean {
+    private final PlaceForm place = new PlaceForm();
+    private String first = "";
+    private String last = "";
+    private final PrintReleaseService printReleaseService;
+    private final MovementResultMessages movementResultMessages;
+    private final Shell shell;
+
+    @Inject
+    PrintReleaseBean(
+            PrintReleaseService printReleaseService, MovementResultMessages movementResultMessages, Shell shell) {
+        this.printReleaseService = printReleaseService;
+        this.movementResultMessages = movementResultMessages;
+        this.shell = shell;
+    }
+
+    public @Nullable String release() {
+        if (place.unread()) {
+            return movementResultMessages.noPlace(place);
+        }
+        String id = shell.parameter("id");
+        Optional<RecordingResult> recorded = printReleaseService.release(
+                id,
+                TypedNumber.index(first).orElse(0),
+                TypedNumber.index(last).orElse(Integer.MAX_VALUE),
+                place.where());
+        return recorded.isPresent()
+                ? movementResultMessages.tell("printing?id=" + id, "release", recorded.get())
+                : shell.refuse(shell.say("print.unknown"));
+    }
+
+    public PlaceForm getPlace() {
+        return place;
+    }
+
+    public String getFirst() {
+        return first;
+    }
+
+    public void setFirst(@Nullable String first) {
+        this.first = first == null ? "" : first.strip();
+    }
+
+    public String getLast() {
+        return last;
+    }
+
+    public void setLast(@Nullable String last) {
+        this.last = last == null ? "" : last.strip();
+    }
+}

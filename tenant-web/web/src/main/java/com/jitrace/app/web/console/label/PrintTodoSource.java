@@ -1,0 +1,34 @@
+package com.jitrace.app.web.console.label;
+
+import com.jitrace.app.goods.printing.PrintOrderViewService;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Todo;
+import com.jitrace.app.web.console.layout.TodoSource;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+
+/** Lists on the home page the print reports that wait for an administrator. */
+@Dependent
+class PrintTodoSource implements TodoSource {
+    private final PrintOrderViewService printOrderViewService;
+    private final Shell shell;
+
+    @Inject
+    PrintTodoSource(PrintOrderViewService printOrderViewService, Shell shell) {
+        this.printOrderViewService = printOrderViewService;
+        this.shell = shell;
+    }
+
+    @Override
+    public List<Todo> forPerson(SignedIn who) {
+        return who.has(Role.BRAND_ADMIN)
+                ? printOrderViewService.toAccept().stream()
+                        .map(order -> new Todo(
+                                shell.say("print.to-accept", order.ref()), "/console/printing.xhtml?id=" + order.id()))
+                        .toList()
+                : List.of();
+    }
+}

@@ -1,0 +1,130 @@
+package com.jitrace.app.web.console.manufacturer;
+
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.supply.part.AllotmentService;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the suppliers' allotments of codes, and sets them. */
+@Named
+@RequestScoped
+public class AllotmentsBean {
+    private final AllotmentService allotmentService;
+
+    private final CurrentUser user;
+    private final Shell shell;
+    private String party = "";
+    private String part = "";
+    private long codes = 1_000;
+    private String sources = "";
+    private boolean marks;
+
+    @Inject
+    AllotmentsBean(AllotmentService allotmentService, CurrentUser user, Shell shell) {
+        this.allotmentService = allotmentService;
+
+        this.user = user;
+        this.shell = shell;
+    }
+
+    /** Fills the form with the allotment in the address. */
+    @PostConstruct
+    void begin() {
+        allotments().stream()
+                .filter(row -> isChosen(row.party(), row.product()))
+                .forEach(row -> {
+                    party = row.party();
+                    part = row.product();
+                    codes = row.granted();
+                    sources = sourcesOf(row);
+                    marks = row.marks();
+                });
+    }
+
+    private boolean isChosen(String supplier, String product) {
+        return shell.parameter("grant").equals(supplier + product);
+    }
+
+    public String sourcesOf(AllotmentService.Row row) {
+        return String.join(", ", row.sources());
+    }
+
+    /** An empty field takes approvals back only if it had shown them. */
+    private Optional<List<String>> typedSources() {
+        return Optional.of(Stream.of(sources.split("[\\s,;，；]+"))
+                        .filter(one -> !one.isEmpty())
+                        .toList())
+                .filter(typed -> !typed.isEmpty() || isChosen(party, part));
+    }
+
+    /** Whether the user can grant codes. */
+    public boolean isAdmin() {
+        return user.required().has(Role.BRAND_ADMIN);
+    }
+
+    public List<AllotmentService.Row> allotments() {
+        return allotmentService.all();
+    }
+
+    public @Nullable String grant() {
+        AllotmentService.Outcome outcome = allotmentService.grant(
+                party,
+                part,
+                codes,
+                typedSources(),
+                Optional.of(marks).filter(ticked -> ticked || isChosen(party, part)));
+        if (outcome instanceof AllotmentService.NotGranted not) {
+            return shell.refuse(shell.say(not.code(), not.argument()));
+        }
+        AllotmentService.Granted granted = (AllotmentService.Granted) outcome;
+        return shell.go("parts", "part.granted", granted.granted(), granted.drawn());
+    }
+
+    public String getParty() {
+        return party;
+    }
+
+    public void setParty(@Nullable String party) {
+        this.party = party == null ? "" : party;
+    }
+
+    public String getPart() {
+        return part;
+    }
+
+    public void setPart(@Nullable String part) {
+        this.part = part == null ? "" : part;
+    }
+
+    public long getCodes() {
+        return codes;
+    }
+
+    public void setCodes(long codes) {
+        this.codes = codes;
+    }
+
+    public boolean isMarks() {
+        return marks;
+    }
+
+    public void setMarks(boolean marks) {
+        this.marks = marks;
+    }
+
+    public String getSources() {
+        return sources;
+    }
+
+    public void setSources(@Nullable String sources) {
+        this.sources = sources == null ? "" : sources;
+    }
+}

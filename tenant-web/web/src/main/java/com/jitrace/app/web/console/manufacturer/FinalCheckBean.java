@@ -1,0 +1,59 @@
+package com.jitrace.app.web.console.manufacturer;
+
+import com.jitrace.app.goods.movement.MovementRuling;
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.supply.assembly.FinalCheckService;
+import com.jitrace.app.web.console.goods.MovementResultMessages;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The form on the page for assembling that records the final check of built items. */
+@Named
+@RequestScoped
+public class FinalCheckBean {
+    private final FinalCheckService finalCheckService;
+    private final MovementResultMessages movementResultMessages;
+    private final Shell shell;
+    private String checked = "";
+    private String words = "";
+
+    @Inject
+    FinalCheckBean(FinalCheckService finalCheckService, MovementResultMessages movementResultMessages, Shell shell) {
+        this.finalCheckService = finalCheckService;
+        this.movementResultMessages = movementResultMessages;
+        this.shell = shell;
+    }
+
+    /** Records the final check of built items. */
+    public @Nullable String release() {
+        List<String> codes = Selection.Codes.of(checked).typed();
+        MovementRuling ruling = finalCheckService.release(codes, words);
+        if (!ruling.refusals().isEmpty()) {
+            return movementResultMessages.tell(
+                    "assemble", "release", new RecordingResult.NotRecorded(ruling.refusals()));
+        }
+        movementResultMessages.warnOf(ruling.findings());
+        return shell.go("assemble", "assembly.checked");
+    }
+
+    public String getChecked() {
+        return checked;
+    }
+
+    public void setChecked(@Nullable String checked) {
+        this.checked = checked == null ? "" : checked;
+    }
+
+    public String getWords() {
+        return words;
+    }
+
+    public void setWords(@Nullable String words) {
+        this.words = words == null ? "" : words;
+    }
+}

@@ -1,0 +1,51 @@
+package com.jitrace.app.web.console.operator;
+
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.organisation.mail.MailWorker;
+import com.jitrace.app.restore.BackupState;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Todo;
+import com.jitrace.app.web.console.layout.TodoSource;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Tells operators on the home page when backups or mail fail. */
+@Dependent
+class OperatingFaultTodoSource implements TodoSource {
+    /** Shorter delays are usual, as with greylisting. */
+    private static final Duration MAIL_LATE_AFTER = Duration.ofMinutes(15);
+
+    private final BackupState backups;
+    private final MailWorker mailWorker;
+    private final Shell shell;
+
+    @Inject
+    OperatingFaultTodoSource(BackupState backups, MailWorker mailWorker, Shell shell) {
+        this.backups = backups;
+        this.mailWorker = mailWorker;
+        this.shell = shell;
+    }
+
+    @Override
+    public List<Todo> forPerson(SignedIn who) {
+        if (!who.has(Role.OPERATOR)) {
+            return List.of();
+        }
+        List<Todo> all = new ArrayList<>();
+        backups.fault()
+                .ifPresent(why ->
+                        all.add(new Todo(shell.say("operating.backup-failed", why), "/console/network.xhtml", true)));
+        MailWorker.Backlog backlog = mailWorker.backlog();
+        if (!backlog.fault().isEmpty() && backlog.oldest().compareTo(MAIL_LATE_AFTER) > 0) {
+            all.add(new Todo(
+                    shell.say("operating.mail-waits", backlog.letters(), backlog.fault()),
+                    "/console/mail.xhtml",
+                    true));
+        }
+        return all;
+    }
+}

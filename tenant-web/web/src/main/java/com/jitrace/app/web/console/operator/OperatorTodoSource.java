@@ -1,0 +1,77 @@
+package com.jitrace.app.web.console.operator;
+
+import com.jitrace.app.governance.ApplicationDecisionService;
+import com.jitrace.app.governance.PartnerInvitationService;
+import com.jitrace.app.governance.PartnerRequest;
+import com.jitrace.app.governance.UnsignedProposalService;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.account.SignedIn;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.app.web.console.layout.Todo;
+import com.jitrace.app.web.console.layout.TodoSource;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Lists open tasks of operators on each operator's home page, and a brand's own requests to them on the brand's. */
+@Dependent
+public class OperatorTodoSource implements TodoSource {
+    /** Most lines of one kind on the home page; the page of the kind has all. */
+    private static final int LINES_MAX = 10;
+
+    private final UnsignedProposalService unsignedProposalService;
+    private final ApplicationDecisionService applicationDecisionService;
+    private final PartnerInvitationService partnerInvitationService;
+    private final Shell shell;
+
+    @Inject
+    OperatorTodoSource(
+            UnsignedProposalService unsignedProposalService,
+            ApplicationDecisionService applicationDecisionService,
+            PartnerInvitationService partnerInvitationService,
+            Shell shell) {
+        this.unsignedProposalService = unsignedProposalService;
+        this.applicationDecisionService = applicationDecisionService;
+        this.partnerInvitationService = partnerInvitationService;
+        this.shell = shell;
+    }
+
+    @Override
+    public List<Todo> forPerson(SignedIn who) {
+        if (who.has(Role.OPERATOR)) {
+            return Stream.of(toSign(), toJudge(), toAdmit())
+                    .flatMap(lines -> lines.limit(LINES_MAX))
+                    .toList();
+        }
+        return who.has(Role.BRAND_ADMIN) ? askedFor().limit(LINES_MAX).toList() : List.of();
+    }
+
+    private Stream<Todo> toSign() {
+        return unsignedProposalService.all().stream()
+                .map(one -> new Todo(
+                        shell.say("waiting.sign." + one.kind().name(), one.about()), "/console/proposals.xhtml"));
+    }
+
+    private Stream<Todo> toJudge() {
+        return applicationDecisionService.open().stream()
+                .map(one -> new Todo(
+                        shell.say(
+                                one.provedAt() > 0 ? "waiting.application-proved" : "waiting.application",
+                                one.displayName()),
+                        "/console/applications.xhtml?chosen=" + one.id()));
+    }
+
+    private Stream<Todo> toAdmit() {
+        return partnerInvitationService.open().stream()
+                .filter(one -> one.state() == PartnerRequest.State.OPEN)
+                .map(one -> new Todo(
+                        shell.say("waiting.partner", one.brand(), one.partner()), "/console/organisations.xhtml"));
+    }
+
+    private Stream<Todo> askedFor() {
+        return partnerInvitationService.requests().stream()
+                .filter(one -> one.state() != PartnerRequest.State.ADMITTED)
+                .map(one -> new Todo(shell.say("waiting.own-partner", one.partner()), "/console/partners.xhtml"));
+    }
+}

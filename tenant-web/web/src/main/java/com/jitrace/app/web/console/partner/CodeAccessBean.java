@@ -1,0 +1,38 @@
+package com.jitrace.app.web.console.partner;
+
+import com.jitrace.app.governance.tier.CodeSharingService;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+
+/** Lets a partner read the codes of its goods in EPCIS, or stops that. */
+@Named
+@RequestScoped
+public class CodeAccessBean {
+
+    private final CodeSharingService codeSharingService;
+    private final PageAddress pageAddress;
+    private final Shell shell;
+
+    @Inject
+    CodeAccessBean(CodeSharingService codeSharingService, PageAddress pageAddress, Shell shell) {
+        this.codeSharingService = codeSharingService;
+        this.pageAddress = pageAddress;
+        this.shell = shell;
+    }
+
+    public @Nullable String share(String party) {
+        return tell(codeSharingService.ask(party).isPresent(), "code-access.asked");
+    }
+
+    public @Nullable String stopSharing(String party) {
+        return tell(codeSharingService.stop(party), "partners.shown");
+    }
+
+    private @Nullable String tell(boolean known, String done) {
+        return known ? shell.go(pageAddress.again(), done) : shell.refuse(shell.say("tiers.unknown"));
+    }
+}

@@ -1,0 +1,61 @@
+package com.jitrace.app.web.console.partner;
+
+import com.jitrace.app.governance.tier.PartnerDetailsService;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Changes the name and the details of the partner in the address. */
+@Named
+@RequestScoped
+public class PartnerDetailsBean {
+    private final PartnerDetailsService service;
+    private final ListMessages messages;
+    private final PageAddress pageAddress;
+    private final Shell shell;
+    private final PartnerDetailsFields details = new PartnerDetailsFields();
+    private String name = "";
+
+    @Inject
+    PartnerDetailsBean(PartnerDetailsService service, ListMessages messages, PageAddress pageAddress, Shell shell) {
+        this.service = service;
+        this.messages = messages;
+        this.pageAddress = pageAddress;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        service.find(pageAddress.text("partner")).ifPresent(stored -> {
+            name = stored.name();
+            details.show(stored.details());
+        });
+    }
+
+    public @Nullable String save() {
+        Optional<List<FieldFault>> faults = service.change(pageAddress.text("partner"), name, details.details());
+        return faults.isPresent()
+                ? messages.tell(pageAddress.again(), "partners.details-saved", faults.get())
+                : shell.refuse(shell.say("tiers.unknown"));
+    }
+
+    public PartnerDetailsFields getDetails() {
+        return details;
+    }
+
+    public String getName() {
+        return name;
+    }
+
+    public void setName(@Nullable String name) {
+        this.name = name == null ? "" : name;
+    }
+}

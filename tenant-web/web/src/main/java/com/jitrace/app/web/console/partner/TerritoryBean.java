@@ -1,0 +1,112 @@
+package com.jitrace.app.web.console.partner;
+
+import com.jitrace.app.geo.TypedAreas;
+import com.jitrace.app.governance.territory.TerritoryPeriod;
+import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.web.console.form.ListMessages;
+import com.jitrace.app.web.console.insight.DisplayTexts;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Shows a partner's territories with their days, and moves the territory of the partner in the address. */
+@Named
+@RequestScoped
+public class TerritoryBean {
+    /** @param state in-force, later or over */
+    public record Row(String places, String days, String state) {}
+
+    private final TerritoryService territories;
+    private final DisplayTexts displayTexts;
+    private final ListMessages messages;
+    private final PageAddress pageAddress;
+    private final Shell shell;
+    private final Clock clock;
+    private final Map<String, List<Row>> byParty = new HashMap<>();
+    private String places = "";
+    private String from = "";
+
+    @Inject
+    TerritoryBean(
+            TerritoryService territories,
+            DisplayTexts displayTexts,
+            ListMessages messages,
+            PageAddress pageAddress,
+            Shell shell,
+            Clock clock) {
+        this.territories = territories;
+        this.displayTexts = displayTexts;
+        this.messages = messages;
+        this.pageAddress = pageAddress;
+        this.shell = shell;
+        this.clock = clock;
+    }
+
+    /** The latest first. */
+    public List<Row> of(String party) {
+        return byParty.computeIfAbsent(
+                party,
+                first -> territories.periods(party).orElse(List.of()).stream()
+                        .map(this::row)
+                        .distinct()
+                        .toList());
+    }
+
+    private Row row(TerritoryPeriod period) {
+        long now = clock.millis();
+        return new Row(
+                period.areas().contains("*")
+                        ? shell.say("territory.everywhere")
+                        : TypedAreas.write(
+                                period.areas().stream().sorted().toList(),
+                                shell.text().language()),
+                shell.say("territory.days", displayTexts.day(period.from()), displayTexts.day(period.until())),
+                period.isInForce(now) ? "in-force" : period.lasts(now) ? "later" : "over");
+    }
+
+    public @Nullable String move() {
+        Optional<Long> begin;
+        try {
+            begin = Optional.of(from.strip())
+                    .filter(day -> !day.isEmpty())
+                    .map(day -> LocalDate.parse(day)
+                            .atStartOfDay(shell.zone())
+                            .toInstant()
+                            .toEpochMilli());
+        } catch (DateTimeParseException unreadable) {
+            return shell.refuseAt("from", shell.say("territory.day-bad"));
+        }
+        String party = pageAddress.text("partner");
+        return switch (territories.move(party, places, begin)) {
+            case TerritoryService.Moved moved -> shell.go("partners?partner=" + party, "territory.moved");
+            case TerritoryService.NotMoved not -> messages.refuse(not.faults());
+            case TerritoryService.UnknownPartner unknown -> shell.refuse(shell.say("tiers.unknown"));
+        };
+    }
+
+    public String getPlaces() {
+        return places;
+    }
+
+    public void setPlaces(@Nullable String places) {
+        this.places = places == null ? "" : places;
+    }
+
+    public String getFrom() {
+        return from;
+    }
+
+    public void setFrom(@Nullable String from) {
+        this.from = from == null ? "" : from;
+    }
+}

@@ -1,0 +1,125 @@
+package com.jitrace.app.web.console.passport;
+
+import com.jitrace.app.passport.author.PassportPermit;
+import com.jitrace.app.passport.author.PassportPermitService;
+import com.jitrace.app.passport.writing.PassportService;
+import com.jitrace.app.table.FieldFault;
+import com.jitrace.app.web.console.insight.TraceNames;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.layout.Shell;
+import com.jitrace.spi.PassportField;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Lets an administrator choose the chapters of the passport that a partner may write. */
+@Named
+@RequestScoped
+public class PassportPermitBean {
+    private String party = "";
+    private boolean modelsAndLots;
+    private @Nullable List<PassportPermit> permits;
+
+    /** @param id the pack and the chapter */
+    public record OfferedChapter(String id, String title, String pack, List<String> fields) {}
+
+    private final PassportPermitService passportPermitService;
+    private final PassportService passportService;
+    private final TraceNames names;
+    private final PageAddress pageAddress;
+    private final Shell shell;
+
+    @Inject
+    PassportPermitBean(
+            PassportPermitService passportPermitService,
+            PassportService passportService,
+            TraceNames names,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.passportPermitService = passportPermitService;
+        this.passportService = passportService;
+        this.names = names;
+        this.pageAddress = pageAddress;
+        this.shell = shell;
+    }
+
+    public List<PassportPermit> permits() {
+        if (permits == null) {
+            permits = passportPermitService.all();
+        }
+        return permits;
+    }
+
+    public String partner(PassportPermit permit) {
+        return names.party(permit.party());
+    }
+
+    /** The chapters in which it has fields. */
+    public String scope(PassportPermit permit) {
+        return chapters().stream()
+                .filter(one -> one.pack().equals(permit.pack()) && !Collections.disjoint(one.fields(), permit.fields()))
+                .map(one -> one.title() + " ("
+                        + one.fields().stream()
+                                .filter(permit.fields()::contains)
+                                .count() + "/" + one.fields().size() + ")")
+                .collect(Collectors.joining(", "));
+    }
+
+    public List<OfferedChapter> chapters() {
+        return passportService.types().stream()
+                .flatMap(declared -> declared.type().chapters().stream()
+                        .map(chapter -> new OfferedChapter(
+                                declared.pack().id() + "-" + chapter.titleKey(),
+                                declared.words(chapter.titleKey())
+                                        .in(shell.text().language()),
+                                declared.pack().id(),
+                                chapter.fields().stream().map(PassportField::id).toList())))
+                .toList();
+    }
+
+    public boolean isTicked(OfferedChapter chapter) {
+        return pageAddress.texts("chapter").contains(chapter.id());
+    }
+
+    public @Nullable String save() {
+        List<OfferedChapter> ticked = chapters().stream().filter(this::isTicked).toList();
+        return ticked.stream().map(OfferedChapter::pack).distinct().count() != 1
+                ? shell.refuse(shell.say("passports.permit-chapters"))
+                : store(new PassportPermit(
+                        party,
+                        ticked.getFirst().pack(),
+                        ticked.stream().flatMap(one -> one.fields().stream()).toList(),
+                        modelsAndLots));
+    }
+
+    public @Nullable String endPermit(String partner) {
+        return store(new PassportPermit(partner, "", List.of(), false));
+    }
+
+    private @Nullable String store(PassportPermit permit) {
+        List<FieldFault> faults = passportPermitService.permit(permit);
+        return faults.isEmpty()
+                ? shell.go("passportkeys", "passports.permit-saved")
+                : shell.refuse(faults.getFirst().in(shell.text()));
+    }
+
+    public String getParty() {
+        return party;
+    }
+
+    public void setParty(@Nullable String party) {
+        this.party = party == null ? "" : party.strip();
+    }
+
+    public boolean isModelsAndLots() {
+        return modelsAndLots;
+    }
+
+    public void setModelsAndLots(boolean modelsAndLots) {
+        this.modelsAndLots = modelsAndLots;
+    }
+}

@@ -1,0 +1,33 @@
+package com.jitrace.app.web.console.quality;
+
+import com.jitrace.app.consumer.message.RecallReach;
+import com.jitrace.app.consumer.message.RecallReachService;
+import com.jitrace.app.web.console.layout.PageAddress;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** How many owners the recall in the address has reached. */
+@Named
+@RequestScoped
+public class RecallReachView {
+    private final RecallReachService recallReachService;
+    private final PageAddress pageAddress;
+    private @Nullable List<RecallReach> opened;
+
+    @Inject
+    RecallReachView(RecallReachService recallReachService, PageAddress pageAddress) {
+        this.recallReachService = recallReachService;
+        this.pageAddress = pageAddress;
+    }
+
+    public List<RecallReach> opened() {
+        if (opened == null) {
+            opened = recallReachService.count(pageAddress.number("id", -1)).stream()
+                    .toList();
+        }
+        return opened;
+    }
+}

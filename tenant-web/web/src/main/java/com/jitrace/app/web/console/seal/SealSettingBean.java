@@ -1,0 +1,45 @@
+package com.jitrace.app.web.console.seal;
+
+import com.jitrace.app.consumer.hiddencode.SealService;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+
+/** Shows and sets whether the hidden codes of the product of {@code ?id=} mean "opened". */
+@Named
+@RequestScoped
+public class SealSettingBean {
+
+    private final SealService seals;
+    private final CurrentUser user;
+    private final PageAddress pageAddress;
+    private final Shell shell;
+
+    @Inject
+    SealSettingBean(SealService seals, CurrentUser user, PageAddress pageAddress, Shell shell) {
+        this.seals = seals;
+        this.user = user;
+        this.pageAddress = pageAddress;
+        this.shell = shell;
+    }
+
+    public boolean isWatched() {
+        return seals.isWatched(pageAddress.text("id"));
+    }
+
+    public boolean isChangeable() {
+        return user.required().has(Role.BRAND_ADMIN);
+    }
+
+    public @Nullable String set(boolean watched) {
+        return seals.setWatched(pageAddress.text("id"), watched)
+                ? shell.go(
+                        "product?id=" + pageAddress.encoded(pageAddress.text("id")), watched ? "seal.on" : "seal.off")
+                : shell.refuse(shell.say("order.unknown-product"));
+    }
+}

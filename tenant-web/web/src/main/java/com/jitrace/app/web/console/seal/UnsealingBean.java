@@ -1,0 +1,68 @@
+package com.jitrace.app.web.console.seal;
+
+import com.jitrace.app.channel.casework.CodeCheckViewService;
+import com.jitrace.app.consumer.hiddencode.SealService;
+import com.jitrace.app.consumer.verification.VerdictWording;
+import com.jitrace.app.organisation.account.CurrentUser;
+import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.text.ItemNumbers;
+import com.jitrace.app.web.console.layout.PageAddress;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Tells a brand when and where the item of {@code ?code=} was opened, and withdraws that record. */
+@Named
+@RequestScoped
+public class UnsealingBean {
+
+    private final SealService seals;
+    private final CodeCheckViewService codeCheckViewService;
+    private final CurrentUser user;
+    private final PageAddress pageAddress;
+    private final Shell shell;
+    private @Nullable String sentence;
+
+    @Inject
+    UnsealingBean(
+            SealService seals,
+            CodeCheckViewService codeCheckViewService,
+            CurrentUser user,
+            PageAddress pageAddress,
+            Shell shell) {
+        this.seals = seals;
+        this.codeCheckViewService = codeCheckViewService;
+        this.user = user;
+        this.pageAddress = pageAddress;
+        this.shell = shell;
+    }
+
+    /** "" unless it is an opened item of the user's brand. */
+    public String sentence() {
+        if (sentence == null) {
+            sentence = item().flatMap(item -> seals.findOpened(item.ref(), item.first()))
+                    .flatMap(verdict -> new VerdictWording(verdict, shell.text()).opened())
+                    .orElse("");
+        }
+        return sentence;
+    }
+
+    public boolean isChangeable() {
+        return user.required().has(Role.BRAND_ADMIN);
+    }
+
+    public @Nullable String withdraw() {
+        return item().filter(item -> seals.withdraw(item.ref(), item.first())).isPresent()
+                ? shell.go("item?code=" + pageAddress.encoded(pageAddress.text("code")), "seal.withdrawn")
+                : shell.refuse(shell.say("seal.not-opened"));
+    }
+
+    private Optional<ItemNumbers> item() {
+        return isChangeable() || user.required().has(Role.BRAND_USER)
+                ? codeCheckViewService.find(pageAddress.text("code")).map(CodeCheckViewService.CodeChecks::item)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,70 @@
+package com.jitrace.app.web.console.site;
+
+import com.google.zxing.WriterException;
+import com.jitrace.app.consumer.ownership.OwnerAnswer;
+import com.jitrace.app.consumer.ownership.OwnerRefusal;
+import com.jitrace.app.consumer.ownership.ReceiptCodeService;
+import com.jitrace.app.web.console.layout.QrPicture;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the buyer at the till the QR code with which they register the item. */
+@Named
+@RequestScoped
+public class ReceiptCodeBean {
+    private final ReceiptCodeService receiptCodeService;
+    private final Shell shell;
+    private String code = "";
+    private String hiddenCode = "";
+    private List<QrPicture> pictures = List.of();
+
+    @Inject
+    ReceiptCodeBean(ReceiptCodeService receiptCodeService, Shell shell) {
+        this.receiptCodeService = receiptCodeService;
+        this.shell = shell;
+    }
+
+    /** Stays on the page, so that the secret is in no address. */
+    public void issue() throws WriterException {
+        String scanned = code;
+        code = "";
+        switch (receiptCodeService.issue(scanned, hiddenCode)) {
+            case OwnerAnswer.Granted<ReceiptCodeService.ReceiptCode> issued ->
+                pictures = List.of(QrPicture.of(issued.value().url().reveal()));
+            case OwnerAnswer.Refused<ReceiptCodeService.ReceiptCode> refused -> {
+                shell.refuse(shell.say("m.refused." + refused.reason()));
+                if (refused.reason() == OwnerRefusal.HIDDEN_CODE_NEEDED
+                        || refused.reason() == OwnerRefusal.HIDDEN_CODE) {
+                    // a scanner would send the form again before the hidden code is typed
+                    code = scanned;
+                }
+            }
+        }
+        hiddenCode = "";
+    }
+
+    /** The code that was just issued, or none. */
+    public List<QrPicture> pictures() {
+        return pictures;
+    }
+
+    public String getHiddenCode() {
+        return hiddenCode;
+    }
+
+    public void setHiddenCode(@Nullable String hiddenCode) {
+        this.hiddenCode = hiddenCode == null ? "" : hiddenCode;
+    }
+
+    public String getCode() {
+        return code;
+    }
+
+    public void setCode(@Nullable String code) {
+        this.code = code == null ? "" : code;
+    }
+}

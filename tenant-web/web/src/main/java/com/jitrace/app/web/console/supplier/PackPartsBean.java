@@ -1,0 +1,55 @@
+package com.jitrace.app.web.console.supplier;
+
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.packing.CasePackingService;
+import com.jitrace.app.supply.part.PartPackingService;
+import com.jitrace.app.web.console.goods.MovementResultMessages;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import org.jspecify.annotations.Nullable;
+
+/** Lets a supplier pack registered parts into cases. */
+@Named
+@RequestScoped
+public class PackPartsBean {
+    private final DrawnRangeBean parts;
+    private final PartPackingService partPackingService;
+    private final MovementResultMessages movementResultMessages;
+    private final Shell shell;
+    private int each = 100;
+
+    @Inject
+    PackPartsBean(
+            DrawnRangeBean parts,
+            PartPackingService partPackingService,
+            MovementResultMessages movementResultMessages,
+            Shell shell) {
+        this.parts = parts;
+        this.partPackingService = partPackingService;
+        this.movementResultMessages = movementResultMessages;
+        this.shell = shell;
+    }
+
+    public @Nullable String pack() {
+        if (!parts.isReady()) {
+            return null;
+        }
+        CasePackingService.Outcome result = partPackingService.pack(
+                parts.getRange().selection(), each, parts.getPlace().where());
+        if (result instanceof CasePackingService.Packed packed) {
+            return shell.go("supplies", "cases.packed", packed.items(), packed.cases());
+        }
+        CasePackingService.Stopped stopped = (CasePackingService.Stopped) result;
+        return movementResultMessages.tell("supplies", "pack", new RecordingResult.NotRecorded(stopped.refusals()));
+    }
+
+    public int getEach() {
+        return each;
+    }
+
+    public void setEach(int each) {
+        this.each = each;
+    }
+}

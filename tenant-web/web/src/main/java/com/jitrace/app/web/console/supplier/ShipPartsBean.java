@@ -1,0 +1,76 @@
+package com.jitrace.app.web.console.supplier;
+
+import com.jitrace.app.goods.movement.MovementService;
+import com.jitrace.app.goods.movement.command.ShipGoods;
+import com.jitrace.app.organisation.partner.PartnerLookup;
+import com.jitrace.app.web.console.goods.AdviceForm;
+import com.jitrace.app.web.console.goods.GoodsChoices;
+import com.jitrace.app.web.console.goods.MovementResultMessages;
+import com.jitrace.app.web.console.layout.Shell;
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Lets a supplier ship registered parts to their manufacturer, or to a partner that it may see. */
+@Named
+@RequestScoped
+public class ShipPartsBean {
+    private final DrawnRangeBean parts;
+    private final GoodsChoices choices;
+    private final MovementService movementService;
+    private final MovementResultMessages movementResultMessages;
+    private final Shell shell;
+    private final AdviceForm numbers = new AdviceForm();
+    private String to = "";
+
+    @Inject
+    ShipPartsBean(
+            DrawnRangeBean parts,
+            GoodsChoices choices,
+            MovementService movementService,
+            MovementResultMessages movementResultMessages,
+            Shell shell) {
+        this.parts = parts;
+        this.choices = choices;
+        this.movementService = movementService;
+        this.movementResultMessages = movementResultMessages;
+        this.shell = shell;
+    }
+
+    @PostConstruct
+    void begin() {
+        List<PartnerLookup.Addressee> first = choices.firstAddressees();
+        to = first.size() == 1 ? first.getFirst().party() : "";
+    }
+
+    public @Nullable String ship() {
+        if (!parts.isReady()) {
+            return null;
+        }
+        return to.isEmpty()
+                ? shell.refuse(shell.say("goods.no-addressee"))
+                : movementResultMessages.tell(
+                        "supplies",
+                        "ship",
+                        movementService.record(new ShipGoods(
+                                        parts.getRange().selection(),
+                                        to,
+                                        parts.getPlace().where())
+                                .with(numbers.advice())));
+    }
+
+    public String getTo() {
+        return to;
+    }
+
+    public void setTo(@Nullable String to) {
+        this.to = to == null ? "" : to;
+    }
+
+    public AdviceForm getNumbers() {
+        return numbers;
+    }
+}

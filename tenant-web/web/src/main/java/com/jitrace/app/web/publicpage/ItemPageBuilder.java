@@ -1,0 +1,87 @@
+package com.jitrace.app.web.publicpage;
+
+import com.jitrace.app.consumer.page.BrandContent;
+import com.jitrace.app.consumer.page.BrandContentReader;
+import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.VerdictPackCaller;
+import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.passport.reading.PartPassportFinder;
+import com.jitrace.app.passport.reading.PublicPassportService;
+import com.jitrace.app.web.template.Templates;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Combines a verdict, the brand's own text, its shops and the sections of industry packs into a page. */
+@ApplicationScoped
+class ItemPageBuilder {
+    private final VerdictPackCaller verdictPackCaller;
+    private final BrandContentReader brandContentReader;
+    private final Templates templates;
+    private final PublicPassportService publicPassportService;
+    private final PartPassportFinder partPassportFinder;
+
+    @Inject
+    ItemPageBuilder(
+            VerdictPackCaller verdictPackCaller,
+            BrandContentReader brandContentReader,
+            Templates templates,
+            PublicPassportService publicPassportService,
+            PartPassportFinder partPassportFinder) {
+        this.partPassportFinder = partPassportFinder;
+        this.verdictPackCaller = verdictPackCaller;
+        this.brandContentReader = brandContentReader;
+        this.templates = templates;
+        this.publicPassportService = publicPassportService;
+    }
+
+    ItemPage page(Verdict verdict, PageRequest asked, List<Locale> languages) {
+        return new ItemPage(
+                verdict,
+                asked,
+                verdictPackCaller
+                        .content(verdict, asked.language(), languages)
+                        .withPassports(
+                                verdict.item().flatMap(publicPassportService::pageOf),
+                                verdict.item()
+                                        .filter(item -> !verdict.inside().isEmpty())
+                                        .map(partPassportFinder::of)
+                                        .orElse(Map.of())),
+                brandContentReader.of(verdict, asked.text()),
+                asked.map() ? brandContentReader.lastPosition(verdict) : Optional.empty());
+    }
+
+    /** The page of a sample, with what the signed-in brand has typed. */
+    ItemPage preview(OrganisationId brand, Verdict sample, PageRequest asked, BrandContent content) {
+        return new ItemPage(
+                sample,
+                asked,
+                verdictPackCaller.preview(brand, sample, asked.address().gtin().orElse(""), asked.language()),
+                sample.brand().isEmpty() ? BrandContent.NONE : content);
+    }
+
+    private static boolean isScanned(ItemPage page, HttpServletRequest request) {
+        return HiddenCodeCookies.scanned(request, page.code()).isPresent();
+    }
+
+    /** The page on which an item's buyer uses its hidden code. */
+    void answer(ItemPage page, HiddenCodeForm.Attempt attempt, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        templates.answer(
+                "voucher.jte",
+                Map.of("page", page, "attempt", attempt, "scanned", isScanned(page, request)),
+                request,
+                response);
+    }
+
+    void answer(ItemPage page, HttpServletRequest request, HttpServletResponse response) throws IOException {
+        response.setHeader("Content-Language", page.text().language().tag());
+        templates.answer("item.jte", Map.of("page", page, "scanned", isScanned(page, request)), request, response);
+    }
+}

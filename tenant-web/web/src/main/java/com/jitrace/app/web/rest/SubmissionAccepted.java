@@ -1,0 +1,13 @@
+package com.jitrace.app.web.rest;
+
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+@Schema(name = "Submitted", description = "Written down and on its way to the chain")
+public record SubmissionAccepted(
+        @Schema(description = "Ask for each at /submissions/{id}")
+        List<Long> submissions,
+
+        @Schema(description = "How many items it concerns") Optional<Integer> items,
+        Optional<List<FindingResponse>> findings) {}

@@ -1,0 +1,232 @@
+package com.jitrace.app.web.rest.gate;
+
+import com.jitrace.app.goods.code.LabelText;
+import com.jitrace.app.supply.attachment.AttachmentReader;
+import com.jitrace.app.supply.decision.GateRefusalReason;
+import com.jitrace.app.supply.decision.PartUnit;
+import com.jitrace.app.supply.part.EnteredBy;
+import com.jitrace.app.supply.receiving.GateScan;
+import com.jitrace.app.supply.receiving.GateScanService;
+import com.jitrace.app.supply.source.PartComparisonService;
+import com.jitrace.app.supply.source.PartSource;
+import com.jitrace.app.supply.specification.Characteristic;
+import com.jitrace.app.supply.specification.NominalValue;
+import com.jitrace.app.text.Language;
+import com.jitrace.app.web.rest.RestResponses;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+@Schema(
+        name = "GateScanAnswer",
+        description =
+                "A gate's answer to one scan. With the decision MEASURE nothing is stored, and it has only client, item, product and measure.")
+public record GateScanResponse(
+        @Schema(description = "The device's own id for the scan")
+        String client,
+
+        @Schema(description = "Like 7F3KQ/12; empty if the scan names no part")
+        String item,
+
+        @Schema(enumeration = {"ACCEPT", "QUARANTINE", "REJECT", "MEASURE"})
+        String decision,
+
+        @Schema(description = "The part number's name, or empty")
+        String product,
+
+        @Schema(description = "For one part: what to compare with it")
+        Optional<GatePartRecord> onRecord,
+
+        @Schema(description = "With MEASURE: scan the part again with these values")
+        Optional<List<WantedMeasurement>> measure,
+
+        Optional<String> id,
+        Optional<String> gate,
+
+        @Schema(description = "Its number among the gate's decisions")
+        Optional<Long> place,
+
+        @Schema(description = "What was scanned") Optional<String> code,
+        Optional<List<GateReason>> reasons,
+
+        @Schema(
+                description =
+                        "The part was measured out of its unit and passed; its decision stays QUARANTINE with IN_UNIT")
+        Optional<Boolean> goodSample,
+
+        @Schema(
+                description =
+                        "Present if it is put aside only until its supplier's record comes; the gate then judges it by itself")
+        Optional<Boolean> awaitsRecord,
+
+        @Schema(description = "The reason that a person gave")
+        Optional<String> words,
+
+        @Schema(description = "The id of the decision that this one replaces, or empty")
+        Optional<String> overrules,
+
+        @Schema(description = "The SHA-256 of the decision's document, as on the chain")
+        Optional<String> document,
+
+        @Schema(description = "0 if nothing was sent to the chain")
+        Optional<Long> submission,
+
+        @Schema(description = "Milliseconds since 1970") Optional<Long> scannedAt,
+        @Schema(description = "Milliseconds since 1970") Optional<Long> decidedAt,
+        @Schema(description = "The person's name") Optional<String> by,
+        Optional<List<GateDeviation>> deviations,
+
+        @Schema(description = "Why a rule stops it, or the warnings and notes of rules about an accepted one")
+        Optional<List<String>> ruleTexts,
+
+        @Schema(description = "How many parts of the unit must still be measured")
+        Optional<Long> toMeasure,
+
+        @Schema(description = "The scanner seems to be set to another keyboard layout")
+        Optional<Boolean> keyboard,
+
+        @Schema(description = "The scan was sent before, and this is its first decision")
+        Optional<Boolean> again,
+
+        @Schema(description = "If a unit was scanned: its id")
+        Optional<String> unit,
+
+        @Schema(description = "With unit: how many parts it holds")
+        Optional<Integer> parts,
+
+        @Schema(description = "With unit: the first of its parts that must not come in")
+        Optional<List<GateUnitTrouble>> troubles) {
+
+    @Schema(description = "What is not on record is empty")
+    public record GatePartRecord(
+            @Schema(description = "Its path on this site") String picture,
+            String maker,
+
+            @Schema(description = "Present if it is not the maker")
+            Optional<String> supplier,
+
+            @Schema(description = "Present if the manufacturer has signed the record for its supplier")
+            Optional<EnteredBy> entered,
+
+            String serial,
+            String lot,
+            @Schema(description = "Like length 10.2 mm") List<String> values,
+
+            @Schema(description = "Those that are here for the part, its lot or its heat")
+            List<GatePartFile> files) {}
+
+    public record GatePartFile(
+            @Schema(description = "Its kind in words, by the languages en and zh-CN")
+            Map<String, String> label,
+
+            String sha256) {
+        static GatePartFile of(AttachmentReader.ItemFile file) {
+            return new GatePartFile(
+                    Language.CONSOLE.stream().collect(Collectors.toMap(Language::tag, file.kind()::in)), file.file());
+        }
+    }
+
+    public record WantedMeasurement(
+            String name,
+            @Schema(description = "UCUM") String unit,
+
+            @Schema(description = "The nominal value with its limits, or the expected words")
+            String target,
+
+            @Schema(description = "Whether the value is a decimal")
+            boolean number,
+
+            boolean required) {
+        static WantedMeasurement of(Characteristic one) {
+            return new WantedMeasurement(
+                    one.name(),
+                    one.unit(),
+                    one.target().shown(),
+                    one.target() instanceof NominalValue.Number,
+                    one.required());
+        }
+    }
+
+    static GateScanResponse of(
+            GateScanService.Decided decided, Optional<PartComparisonService.PartOnRecord> onRecord, Language language) {
+        GateScan scan = decided.scan();
+        return new GateScanResponse(
+                scan.clientId(),
+                scan.item().map(StoredGateDecision::name).orElse(""),
+                scan.decision().name(),
+                decided.product(),
+                onRecord.map(one -> new GatePartRecord(
+                        one.picture(),
+                        one.source().map(PartSource::maker).orElse(""),
+                        one.source()
+                                .filter(part -> !part.maker().equals(part.supplier()))
+                                .map(PartSource::supplier),
+                        one.source().flatMap(PartSource::entered),
+                        one.serial(),
+                        one.lot(),
+                        one.values(),
+                        one.files().stream().map(GatePartFile::of).toList())),
+                Optional.empty(),
+                Optional.of(scan.id()),
+                Optional.of(scan.gateId()),
+                Optional.of(scan.place()),
+                Optional.of(scan.seen()),
+                Optional.of(GateReason.of(scan.reasons())),
+                Optional.of(scan.isGoodSample()),
+                Optional.of(true).filter(any -> scan.awaitsRecord()),
+                Optional.of(scan.words()),
+                Optional.of(scan.overrules()),
+                Optional.of(scan.doc()),
+                Optional.of(scan.outboxId()),
+                Optional.of(scan.scannedAt()),
+                Optional.of(scan.decidedAt()),
+                Optional.of(scan.decidedByName()),
+                Optional.of(GateDeviation.of(decided.findings())),
+                RestResponses.unlessEmpty(decided.ruleTexts().stream()
+                        .map(text -> text.in(language))
+                        .toList()),
+                Optional.of(decided.toMeasure()),
+                Optional.of(scan.reasons().contains(GateRefusalReason.MISTYPED)
+                        && LabelText.suggestsOtherKeyboard(scan.seen())),
+                Optional.of(decided.again()),
+                scan.unit().map(PartUnit::id),
+                scan.unit().map(PartUnit::parts),
+                scan.unit().map(GateUnitTrouble::of));
+    }
+
+    static GateScanResponse of(GateScanService.MeasurementsAsked asked) {
+        return new GateScanResponse(
+                asked.clientId(),
+                StoredGateDecision.name(asked.item()),
+                "MEASURE",
+                asked.product(),
+                Optional.empty(),
+                Optional.of(asked.specification().characteristics().stream()
+                        .map(WantedMeasurement::of)
+                        .toList()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+}

@@ -1,0 +1,33 @@
+package com.jitrace.app.web.rest.movement;
+
+import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.goods.selection.RefusedCodeService;
+import com.jitrace.app.goods.selection.Selection;
+import com.jitrace.app.web.rest.AnswerLanguage;
+import com.jitrace.app.web.rest.RestResponses;
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Answers a movement; a refusal names the request's codes that it is about. */
+@Dependent
+class MovementResponses {
+    private final RefusedCodeService refusedCodeService;
+
+    @Inject
+    MovementResponses(RefusedCodeService refusedCodeService) {
+        this.refusedCodeService = refusedCodeService;
+    }
+
+    Response of(RecordingResult outcome, Optional<List<String>> codes, AnswerLanguage language) {
+        return RestResponses.recorded(
+                outcome,
+                language.chosen(),
+                outcome instanceof RecordingResult.NotRecorded refused && codes.isPresent()
+                        ? refusedCodeService.among(new Selection.Codes(codes.get()), refused.refusals())
+                        : Map.of());
+    }
+}
