@@ -50,12 +50,10 @@ class ApplicationWorkflow {
 
     boolean move(String id, BrandApplication.State from, BrandApplication.State to) {
         return databases.inControlTransaction(() -> {
-            BrandApplication application = applicationRepository.lock(id).orElse(null);
-            boolean moves = application != null && application.state() == from;
-            if (moves) {
-                applicantMailSender.move(application, to);
-            }
-            return moves;
+            Optional<BrandApplication> application =
+                    applicationRepository.lock(id).filter(found -> found.state() == from);
+            application.ifPresent(found -> applicantMailSender.move(found, to));
+            return application.isPresent();
         });
     }
 

@@ -215,7 +215,7 @@ public class BrandApplicationService {
     }
 
     private boolean isProposed(String name) {
-        return databases.inControlTransaction(() -> applicationRepository.proposedNames()).stream()
+        return databases.inControlTransaction(applicationRepository::proposedNames).stream()
                 .anyMatch(known -> ConfusableNames.confusable(known, name));
     }
 

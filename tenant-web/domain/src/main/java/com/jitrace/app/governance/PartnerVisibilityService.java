@@ -52,7 +52,7 @@ public class PartnerVisibilityService {
     /** For each partner that sees others, their names; both sorted by name. */
     public Map<String, List<String>> allShown() {
         return databases
-                .inTransaction(user.required().organisation(), () -> partnershipRepository.visiblePartnerNames())
+                .inTransaction(user.required().organisation(), partnershipRepository::visiblePartnerNames)
                 .stream()
                 .collect(Collectors.groupingBy(
                         PartnershipRepository.VisibleName::partner,

@@ -2,7 +2,6 @@ package com.jitrace.app.governance;
 
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.key.KeyRepository;
-import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.outbox.Outbox;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,7 +18,6 @@ class ProposalSender {
 
     private final UnitOfWork unitOfWork;
     private final Outbox outbox;
-    private final Keyring keyring;
     private final ProposalExecution execution;
     private final ProposalReader reader;
     private final ProposalRepository proposalRepository;
@@ -29,14 +27,12 @@ class ProposalSender {
     ProposalSender(
             UnitOfWork unitOfWork,
             Outbox outbox,
-            Keyring keyring,
             ProposalExecution execution,
             ProposalReader reader,
             ProposalRepository proposalRepository,
             KeyRepository keyRepository) {
         this.unitOfWork = unitOfWork;
         this.outbox = outbox;
-        this.keyring = keyring;
         this.execution = execution;
         this.reader = reader;
         this.proposalRepository = proposalRepository;
@@ -57,7 +53,7 @@ class ProposalSender {
             return Optional.empty();
         }
         Proposal proposal =
-                unitOfWork.inControlDatabase(() -> proposalRepository.find(id).orElse(null));
+                unitOfWork.inControlDatabase(() -> proposalRepository.find(id).orElseThrow());
         prepare(proposal);
         long row = intoOutbox(proposal, ready.get(), who);
         boolean first = unitOfWork.inControlDatabase(() -> {

@@ -160,7 +160,7 @@ public class ProposalService {
         List<Proposal> found = proposalCloser.expireAmongNewest(ROWS_MAX);
         found.stream().filter(row -> row.state() == Proposal.State.READY).forEach(row -> proposalSender.send(row.id()));
         return unitOfWork.inControlDatabase(() -> found.stream()
-                .map(row -> reader.view(proposalRepository.find(row.id()).orElse(null)))
+                .map(row -> reader.view(proposalRepository.find(row.id()).orElseThrow()))
                 .toList());
     }
 

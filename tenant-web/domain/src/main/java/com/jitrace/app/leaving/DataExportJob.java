@@ -82,7 +82,7 @@ class DataExportJob implements JobHandler {
     public JobResult run(JobRun run) throws IOException, InterruptedException {
         OrganisationId own = run.organisation();
         List<String> batches = run.parameters().whole("codes") == 1
-                ? databases.inTransaction(own, () -> exportQueries.certifiedBatches())
+                ? databases.inTransaction(own, exportQueries::certifiedBatches)
                 : List.of();
         long siteCodes = run.parameters().optionalWhole("site").isPresent()
                 ? databases.inTransaction(own, issuedCodeQueries::count)
@@ -121,7 +121,7 @@ class DataExportJob implements JobHandler {
     }
 
     private void writeFiles(OrganisationId own, ExportZip zip, boolean withSite) throws IOException {
-        for (String hash : databases.inTransaction(own, () -> pictureRepository.hashes())) {
+        for (String hash : databases.inTransaction(own, pictureRepository::hashes)) {
             for (byte[] picture : databases.inTransaction(own, () -> pictureRepository.content(hash))) {
                 zip.file("files/" + hash + ".jpg").write(picture);
                 if (withSite) {
@@ -129,7 +129,7 @@ class DataExportJob implements JobHandler {
                 }
             }
         }
-        for (String hash : databases.inTransaction(own, () -> mediaFileQueries.hashes())) {
+        for (String hash : databases.inTransaction(own, mediaFileQueries::hashes)) {
             Optional<MediaFile> file = mediaFileFinder.find(own, hash);
             if (file.isPresent()) {
                 mediaFileFinder

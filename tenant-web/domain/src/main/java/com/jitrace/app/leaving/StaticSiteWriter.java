@@ -105,7 +105,7 @@ class StaticSiteWriter {
     }
 
     private List<ProductIdentifier> modelsAndLots(OrganisationId brand) {
-        return databases.inTransaction(brand, () -> exportQueries.modelsAndLots());
+        return databases.inTransaction(brand, exportQueries::modelsAndLots);
     }
 
     private static void writeRecord(ExportZip zip, String name, JsonObject record) throws IOException {

@@ -135,7 +135,7 @@ class LaterBlockReplayer {
 
         private void finishDecisions(OrganisationId organisation, Certified certified) {
             List<OpenDecision> before = open.computeIfAbsent(
-                    organisation, first -> databases.readOnly(first, () -> certifiedDecisionQueries.open()));
+                    organisation, first -> databases.readOnly(first, certifiedDecisionQueries::open));
             if (!before.isEmpty()) {
                 open.put(
                         organisation,

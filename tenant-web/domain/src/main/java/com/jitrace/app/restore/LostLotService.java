@@ -24,7 +24,7 @@ public class LostLotService {
     }
 
     public boolean anyToName() {
-        return unitOfWork.inTransaction(() -> unnamedLotQueries.anyToName());
+        return unitOfWork.inTransaction(unnamedLotQueries::anyToName);
     }
 
     public List<UnnamedLotQueries.Range> ranges() {

@@ -23,6 +23,6 @@ class OpenRestoreReviews implements RestoreReviews {
 
     @Override
     public boolean isOpen(RestoreGap gap) {
-        return cache.get(OPEN, List.of(), () -> restoreRepository.openReviews()).contains(gap.restoredAt());
+        return cache.get(OPEN, List.of(), restoreRepository::openReviews).contains(gap.restoredAt());
     }
 }

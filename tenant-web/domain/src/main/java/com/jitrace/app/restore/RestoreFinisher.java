@@ -2,7 +2,6 @@ package com.jitrace.app.restore;
 
 import com.jitrace.app.consumer.availability.RestoreGap;
 import com.jitrace.app.consumer.availability.RestoreGapRepository;
-import com.jitrace.app.consumer.campaign.VoucherService;
 import com.jitrace.app.leaving.OrganisationEndService;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -29,7 +28,6 @@ public class RestoreFinisher {
     private final RestoreNumberSkipper restoreNumberSkipper;
     private final RestoreRecorder restoreRecorder;
     private final Clock clock;
-    private final VoucherService vouchers;
     private final LaterBlockReplayer laterBlockReplayer;
     private final RestoreGapRepository restoreGapRepository;
     private final RestoredLinkCloser restoredLinkCloser;
@@ -44,7 +42,6 @@ public class RestoreFinisher {
             RestoreNumberSkipper restoreNumberSkipper,
             RestoreRecorder restoreRecorder,
             Clock clock,
-            VoucherService vouchers,
             LaterBlockReplayer laterBlockReplayer,
             RestoreGapRepository restoreGapRepository,
             RestoredLinkCloser restoredLinkCloser,
@@ -53,7 +50,6 @@ public class RestoreFinisher {
             OrganisationRepository organisationRepository) {
         this.organisationRepository = organisationRepository;
         this.laterBlockReplayer = laterBlockReplayer;
-        this.vouchers = vouchers;
         this.databases = databases;
         this.accountService = accountService;
         this.restoreNumberSkipper = restoreNumberSkipper;
@@ -136,7 +132,7 @@ public class RestoreFinisher {
         databases.inTransaction(organisation, () -> {
             if (restoreRecorder.record(organisation, restore, owners, gap)) {
                 restoredLinkCloser.inOwnDatabase(now);
-                vouchers.discardUnused(now);
+
                 suspended(restore)
                         .filter(kind -> !kind.isInControlDatabase())
                         .forEach(kind -> suspendedAccessRepository.suspend(kind, organisation, List.of(), now));

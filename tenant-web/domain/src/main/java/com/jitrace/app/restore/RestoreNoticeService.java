@@ -30,7 +30,7 @@ public class RestoreNoticeService {
 
     /** Those that the user's organisation has not reviewed, newest first; without any, the last one. */
     public List<Restore> current() {
-        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), () -> restoreRepository.currentRestores());
+        return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), restoreRepository::currentRestores);
     }
 
     /** For visitors, because a suspended person gets the same answer as a wrong password. */

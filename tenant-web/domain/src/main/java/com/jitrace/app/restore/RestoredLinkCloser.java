@@ -1,5 +1,6 @@
 package com.jitrace.app.restore;
 
+import com.jitrace.app.consumer.campaign.VoucherService;
 import com.jitrace.app.goods.transport.TransportRepository;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -18,13 +19,16 @@ class RestoredLinkCloser {
     private final List<RestoredLinks> ownLinks;
     private final TransportRepository transportRepository;
     private final PartnershipRepository partnershipRepository;
+    private final VoucherService voucherService;
 
     @Inject
     RestoredLinkCloser(
             @Any Instance<RestoredControlLinks> controlLinks,
             @Any Instance<RestoredLinks> ownLinks,
             TransportRepository transportRepository,
-            PartnershipRepository partnershipRepository) {
+            PartnershipRepository partnershipRepository,
+            VoucherService voucherService) {
+        this.voucherService = voucherService;
         this.controlLinks = controlLinks.stream().toList();
         this.ownLinks = ownLinks.stream().toList();
         this.transportRepository = transportRepository;
@@ -39,5 +43,6 @@ class RestoredLinkCloser {
         transportRepository.endAllLinks();
         partnershipRepository.setReadsCodes(partnershipRepository.codeReaders(), false);
         ownLinks.forEach(links -> links.endAfterRestore(now));
+        voucherService.discardUnused(now);
     }
 }

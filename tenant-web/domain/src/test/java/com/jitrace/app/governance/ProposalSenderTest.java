@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
 import com.jitrace.app.organisation.key.KeyRepository;
-import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -64,7 +63,6 @@ class ProposalSenderTest {
         return new ProposalSender(
                 APPLICATION.the(UnitOfWork.class),
                 APPLICATION.the(Outbox.class),
-                APPLICATION.the(Keyring.class),
                 APPLICATION.the(ProposalExecution.class),
                 APPLICATION.the(ProposalReader.class),
                 APPLICATION.the(ProposalRepository.class),

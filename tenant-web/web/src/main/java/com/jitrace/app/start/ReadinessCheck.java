@@ -106,7 +106,7 @@ public class ReadinessCheck implements HealthCheck {
 
     private String database() {
         try {
-            databases.readOnlyControl(() -> startQueries.ping());
+            databases.readOnlyControl(startQueries::ping);
             return "ok";
         } catch (RuntimeException e) {
             return "does not answer: " + e.getClass().getSimpleName();

@@ -69,7 +69,7 @@ public class AlertQueries {
         return unitOfWork.inTransaction(() -> alertRepository.find(id));
     }
 
-    public OpenAlerts countOpen() {
+    public OpenAlerts readOpenCount() {
         return unitOfWork.inTransaction(() -> {
             Map<String, Long> byStrength = Sql.of(
                             "SELECT strength, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY strength")

@@ -1,7 +1,6 @@
 package com.jitrace.app.channel.alert;
 
 import com.jitrace.app.organisation.event.EventPublisher;
-import com.jitrace.app.organisation.tenancy.Databases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -17,14 +16,12 @@ public class AlertRecorder {
     private static final Duration FADED_AFTER = Duration.ofDays(60);
     private static final int ENDED_AT_ONCE_MAX = 500;
 
-    private final Databases databases;
     private final EventPublisher eventPublisher;
     private final Clock clock;
     private final AlertRepository alertRepository;
 
     @Inject
-    AlertRecorder(Databases databases, EventPublisher eventPublisher, Clock clock, AlertRepository alertRepository) {
-        this.databases = databases;
+    AlertRecorder(EventPublisher eventPublisher, Clock clock, AlertRepository alertRepository) {
         this.eventPublisher = eventPublisher;
         this.clock = clock;
         this.alertRepository = alertRepository;

@@ -37,7 +37,7 @@ public class QuestionAnswerService {
 
     /** The number of open questions by the brand's name. */
     public Map<String, Long> waiting() {
-        return unitOfWork.inTransaction(() -> caseQuestionRepository.unansweredByBrand());
+        return unitOfWork.inTransaction(caseQuestionRepository::unansweredByBrand);
     }
 
     /** A question is answered once. */

@@ -56,6 +56,6 @@ public class CertificateSigningKeys {
         String party = organisationDirectory.ownParty(brand).orElseThrow().id();
         return databases.inTransaction(
                 brand,
-                () -> keyring.seed(brand, keyRepository.findPartyKey(party).orElse(null)));
+                () -> keyring.seed(brand, keyRepository.findPartyKey(party).orElseThrow()));
     }
 }

@@ -47,12 +47,12 @@ public class BrandNewsService {
     }
 
     public List<BrandNews> newest() {
-        return unitOfWork.inTransaction(() -> brandNewsRepository.newest());
+        return unitOfWork.inTransaction(brandNewsRepository::newest);
     }
 
     /** The phones and mail addresses that want news. */
     public long subscribers() {
-        return unitOfWork.inTransaction(() -> ownerContactRepository.countSubscribers());
+        return unitOfWork.inTransaction(ownerContactRepository::countSubscribers);
     }
 
     /** The same news again within a week is not sent twice. */

@@ -39,7 +39,7 @@ class InactiveBrandFinder {
     }
 
     private boolean hasNoLicence(OwnableItem item) {
-        long lastEnd = databases.readOnly(item.issued().brand(), () -> rightsQueries.lastLicenceEnd());
+        long lastEnd = databases.readOnly(item.issued().brand(), rightsQueries::lastLicenceEnd);
         return lastEnd > 0 && lastEnd < clock.millis();
     }
 
@@ -55,6 +55,6 @@ class InactiveBrandFinder {
 
     /** Those that may have cases. */
     List<OrganisationId> withCases() {
-        return databases.inControlTransaction(() -> organisationRepository.brandsWithLapsedCases());
+        return databases.inControlTransaction(organisationRepository::brandsWithLapsedCases);
     }
 }

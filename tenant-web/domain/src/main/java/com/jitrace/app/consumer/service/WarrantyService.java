@@ -33,7 +33,7 @@ public class WarrantyService {
     }
 
     public List<OfferedWarranty> all() {
-        return unitOfWork.inTransaction(() -> warrantyRepository.offered());
+        return unitOfWork.inTransaction(warrantyRepository::offered);
     }
 
     /** @param months 0 for none */

@@ -3,7 +3,6 @@ package com.jitrace.app.consumer.verification;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.consumer.resolver.DigitalLinkResolver;
-import com.jitrace.app.goods.adoption.AdoptedSerialLookup;
 import com.jitrace.app.goods.adoption.AdoptionQueries;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
@@ -68,7 +67,7 @@ public class PublicSerialLookup {
                 .flatMap(printed -> brandOf(gtin).flatMap(brand -> codeLookup.readRandom(brand, printed)));
     }
 
-    /** See {@link AdoptedSerialLookup#weakestOf}. */
+    /** See {@link AdoptionQueries#weakestOf}. */
     public Optional<SerialAdoption> weakestOf(OrganisationId brand, String gtin) {
         return databases.readOnly(
                 brand,

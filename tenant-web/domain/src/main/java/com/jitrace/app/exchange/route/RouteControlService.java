@@ -62,7 +62,7 @@ public class RouteControlService {
 
     /** By name, without their secrets. */
     public List<Route> all() {
-        return asAdministrator(() -> routeRepository.all());
+        return asAdministrator(routeRepository::all);
     }
 
     public Optional<Route> find(String id) {

@@ -65,7 +65,7 @@ public class SerialAdoptionService {
     /** Throws {@link AdoptionRefusedException}. */
     SerialList begin(String gtin, SerialForm form) {
         AdoptionRights.Right right = rights.of(gtin);
-        Set<String> batches = Set.copyOf(unitOfWork.readDatabaseOf(right.brand(), () -> codeBatchRepository.refs()));
+        Set<String> batches = Set.copyOf(unitOfWork.readDatabaseOf(right.brand(), codeBatchRepository::refs));
         return new SerialList(
                 rights,
                 right,

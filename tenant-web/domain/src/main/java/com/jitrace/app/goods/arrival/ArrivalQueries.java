@@ -57,10 +57,6 @@ public record ArrivalQueries(
         return Sql.of("?", ids.isEmpty() ? List.of("") : ids);
     }
 
-    public static Set<String> silentPartners(Session session) {
-        return Set.copyOf(SILENT.texts(session));
-    }
-
     /** A confirmation ends when more items join its row, because it says nothing about those. */
     public Sql isDelivered() {
         return Sql.of("""

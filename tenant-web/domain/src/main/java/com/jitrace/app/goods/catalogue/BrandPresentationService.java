@@ -85,8 +85,7 @@ public class BrandPresentationService {
     }
 
     public BrandLook look(OrganisationId brand) {
-        return databases.readOnly(
-                brand, () -> cache.get(LOOK, List.of(), () -> brandPresentationRepository.readLook()));
+        return databases.readOnly(brand, () -> cache.get(LOOK, List.of(), brandPresentationRepository::readLook));
     }
 
     /** The signed-in brand's. */

@@ -29,7 +29,7 @@ public class ProductDraftService {
 
     /** Newest first. */
     public List<DraftName> all() {
-        return databases.inTransaction(user.required().organisation(), () -> productDraftRepository.names());
+        return databases.inTransaction(user.required().organisation(), productDraftRepository::names);
     }
 
     public Optional<ProductData> find(String gtin) {

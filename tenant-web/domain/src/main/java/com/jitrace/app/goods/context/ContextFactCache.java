@@ -5,7 +5,6 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductRepository;
-import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -36,7 +35,7 @@ class ContextFactCache {
     private final QueryCache cache;
     private final FileFacts fileFacts;
     private final ProductRepository productRepository;
-    private final CodeBatchRepository codeBatchRepository;
+    private final BatchProductQueries batchProductQueries;
 
     @Inject
     ContextFactCache(
@@ -46,14 +45,14 @@ class ContextFactCache {
             QueryCache cache,
             FileFacts fileFacts,
             ProductRepository productRepository,
-            CodeBatchRepository codeBatchRepository) {
+            BatchProductQueries batchProductQueries) {
         this.fileFacts = fileFacts;
         this.productCatalogue = productCatalogue;
         this.lotRepository = lotRepository;
         this.readModelQueries = readModelQueries;
         this.cache = cache;
         this.productRepository = productRepository;
-        this.codeBatchRepository = codeBatchRepository;
+        this.batchProductQueries = batchProductQueries;
     }
 
     /** Empty for a batch of another brand. */
@@ -61,7 +60,7 @@ class ContextFactCache {
         return cache.get(
                 PRODUCT,
                 List.of(ref),
-                () -> codeBatchRepository
+                () -> batchProductQueries
                         .productOf(ref)
                         .flatMap(productRepository::find)
                         .map(product -> new Described(product, product.sheet())));

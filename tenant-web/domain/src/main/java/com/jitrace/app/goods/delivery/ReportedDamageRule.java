@@ -43,7 +43,7 @@ class ReportedDamageRule implements MovementRule {
     public List<Refusal> refusals(OrganisationId self, Movement movement) {
         return BlockedGoods.refusals(databases.readOnly(
                 self,
-                () -> cache.get(ANY_DAMAGE, List.of(), () -> deliveryReportRepository.hasOpenReport())
+                () -> cache.get(ANY_DAMAGE, List.of(), deliveryReportRepository::hasOpenReport)
                         ? damagedPieceFinder.among(movement.shares())
                         : List.of()));
     }

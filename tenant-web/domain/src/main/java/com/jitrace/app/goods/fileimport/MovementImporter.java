@@ -116,7 +116,7 @@ public class MovementImporter implements Importer {
         return Stream.of(TableAct.values())
                 .filter(one -> one.isForPartner()
                         ? MovementRoles.allowForPartners(unitOfWork)
-                        : movementRoles.allow(unitOfWork, one.act()))
+                        : movementRoles.allow(one.act()))
                 .map(TableAct::written)
                 .toList();
     }

@@ -36,7 +36,7 @@ public class LabelDesignService {
 
     /** The last changed first. */
     public List<Saved> all() {
-        return unitOfWork.inTransaction(() -> labelDesignRepository.all());
+        return unitOfWork.inTransaction(labelDesignRepository::all);
     }
 
     /** The standard design for "". */

@@ -30,14 +30,16 @@ import jakarta.inject.Inject;
 public class MovementRoles {
 
     private final MovementQueries movementQueries;
+    private final UnitOfWork unitOfWork;
 
     @Inject
-    MovementRoles(MovementQueries movementQueries) {
+    MovementRoles(MovementQueries movementQueries, UnitOfWork unitOfWork) {
+        this.unitOfWork = unitOfWork;
         this.movementQueries = movementQueries;
     }
 
     /** For the signed-in user; call it outside transactions. */
-    public boolean allow(UnitOfWork unitOfWork, Act act) {
+    public boolean allow(Act act) {
         SignedIn who = unitOfWork.user();
         return who.has(Role.BRAND_ADMIN)
                 || who.has(Role.BRAND_USER)
@@ -45,10 +47,9 @@ public class MovementRoles {
                     case SHIP, RECEIVE, PACK, OBSERVE, CANCEL -> who.has(Role.DISTRIBUTOR) || who.has(Role.SUPPLIER);
                     case SELL, RETURN -> who.has(Role.DISTRIBUTOR);
                     case UNPACK, CORRECT ->
-                        who.has(Role.DISTRIBUTOR) || (who.has(Role.SUPPLIER) && isContractManufacturer(unitOfWork));
+                        who.has(Role.DISTRIBUTOR) || (who.has(Role.SUPPLIER) && isContractManufacturer());
                     case ASSEMBLE, DISASSEMBLE, DESTROY -> who.has(Role.SUPPLIER);
-                    case RELEASE ->
-                        (who.has(Role.DISTRIBUTOR) || who.has(Role.SUPPLIER)) && isContractManufacturer(unitOfWork);
+                    case RELEASE -> (who.has(Role.DISTRIBUTOR) || who.has(Role.SUPPLIER)) && isContractManufacturer();
                     default -> false;
                 };
     }
@@ -58,18 +59,18 @@ public class MovementRoles {
         return unitOfWork.user().has(Role.BRAND_ADMIN) || unitOfWork.user().has(Role.BRAND_USER);
     }
 
-    private boolean isContractManufacturer(UnitOfWork unitOfWork) {
+    private boolean isContractManufacturer() {
         return unitOfWork.readDatabaseOf(unitOfWork.user().organisation(), movementQueries::hasAuthorisationToRelease);
     }
 
-    public void require(UnitOfWork unitOfWork, Act act) {
-        if (!allow(unitOfWork, act)) {
+    public void require(Act act) {
+        if (!allow(act)) {
             throw new AccessDeniedException("your role does not allow this");
         }
     }
 
-    void require(UnitOfWork unitOfWork, MovementCommand command) {
-        require(unitOfWork, act(command));
+    void require(MovementCommand command) {
+        require(act(command));
     }
 
     private static Act act(MovementCommand command) {

@@ -1,14 +1,11 @@
 package com.jitrace.app.goods.movement;
 
-import com.jitrace.app.goods.custody.RefusedAttemptPublisher;
 import com.jitrace.app.goods.movement.command.MovementCommand;
-import com.jitrace.app.goods.movement.command.ReceiveGoods;
 import com.jitrace.app.goods.movement.command.SellGoods;
 import com.jitrace.app.goods.movement.step.Step;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.outcome.Refusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
-import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedIn;
@@ -32,38 +29,35 @@ import java.util.function.Supplier;
 public class MovementService {
     private final UnitOfWork unitOfWork;
     private final MovementPlanner planner;
-    private final StepChecker checker;
     private final StepWriter writer;
-    private final RefusedAttemptPublisher refusedAttemptPublisher;
     private final SaleBatcher saleBatcher;
     private final MovementRoles movementRoles;
+    private final AttemptWatcher attemptWatcher;
 
     @Inject
     MovementService(
             UnitOfWork unitOfWork,
             MovementPlanner planner,
-            StepChecker checker,
             StepWriter writer,
-            RefusedAttemptPublisher refusedAttemptPublisher,
             SaleBatcher saleBatcher,
-            MovementRoles movementRoles) {
+            MovementRoles movementRoles,
+            AttemptWatcher attemptWatcher) {
+        this.attemptWatcher = attemptWatcher;
         this.unitOfWork = unitOfWork;
         this.planner = planner;
-        this.checker = checker;
         this.writer = writer;
-        this.refusedAttemptPublisher = refusedAttemptPublisher;
         this.saleBatcher = saleBatcher;
         this.movementRoles = movementRoles;
     }
 
     /** For a caller that refuses a role before it reads the request. */
     public void requireRightToRelease() {
-        movementRoles.require(unitOfWork, Act.RELEASE);
+        movementRoles.require(Act.RELEASE);
     }
 
     /** The known reasons against the command; writes nothing. */
     public List<Refusal> check(MovementCommand command) {
-        movementRoles.require(unitOfWork, command);
+        movementRoles.require(command);
         return planner.plan(unitOfWork.user(), command, Map.of()) instanceof MovementPlan.Refused refused
                 ? refused.refusals()
                 : List.of();
@@ -80,7 +74,7 @@ public class MovementService {
             return sell(sale, values, Optional.empty());
         }
         SignedIn who = unitOfWork.user();
-        movementRoles.require(unitOfWork, command);
+        movementRoles.require(command);
         return recordAlone(who, command, values);
     }
 
@@ -88,7 +82,7 @@ public class MovementService {
     public RecordingResult sell(
             SellGoods sale, Map<String, String> values, Optional<KeyedAnswer<RecordingResult.Waiting>> keyed) {
         SignedIn who = unitOfWork.user();
-        movementRoles.require(unitOfWork, sale);
+        movementRoles.require(sale);
         return saleBatcher.record(who, sale, values, keyed, () -> recordAlone(who, sale, values));
     }
 
@@ -97,16 +91,7 @@ public class MovementService {
         if (!(plan instanceof MovementPlan.Refused refused)) {
             return unitOfWork.inDatabaseOf(who.organisation(), plan.writer());
         }
-        if (command instanceof SellGoods sale) {
-            refusedAttemptPublisher.note(
-                    who.organisation(), Act.SELL, sale.where().region(), refused.refusals());
-        } else if (command instanceof ReceiveGoods receipt) {
-            refusedAttemptPublisher.note(
-                    who.organisation(),
-                    Act.RECEIVE,
-                    receipt.where().map(PlaceInput::region).orElse(""),
-                    refused.refusals());
-        }
+        attemptWatcher.noteRefusal(who.organisation(), command, refused.refusals());
         return new RecordingResult.NotRecorded(refused.refusals());
     }
 
@@ -116,29 +101,12 @@ public class MovementService {
      */
     public CheckedSteps check(List<Step> steps) {
         SignedIn who = userFor(steps);
-        CheckedSteps checked = checker.check(who.organisation(), steps);
-        for (Act act : List.of(Act.SELL, Act.RECEIVE)) {
-            List<CheckedSteps.RefusedStep> refused = checked.refused().stream()
-                    .filter(one -> one.step().act() == act
-                            && !one.follows()
-                            && !one.step().action().forPartner())
-                    .toList();
-            List<String> regions = refused.stream()
-                    .map(one -> one.step().where().map(PlaceInput::region).orElse(""))
-                    .distinct()
-                    .toList();
-            refusedAttemptPublisher.note(
-                    who.organisation(),
-                    act,
-                    regions.size() == 1 ? regions.getFirst() : "",
-                    refused.stream().flatMap(one -> one.refusals().stream()).toList());
-        }
-        return checked;
+        return attemptWatcher.check(who.organisation(), steps);
     }
 
     private SignedIn userFor(List<Step> steps) {
         SignedIn who = unitOfWork.user();
-        steps.stream().map(Step::act).distinct().forEach(act -> movementRoles.require(unitOfWork, act));
+        steps.stream().map(Step::act).distinct().forEach(act -> movementRoles.require(act));
         return who;
     }
 

@@ -70,7 +70,7 @@ public class ScanPackingService {
     }
 
     public List<Refusal> start(PackingStation.Setup setup) {
-        if (!movementRoles.allow(unitOfWork, Act.RELEASE)) {
+        if (!movementRoles.allow(Act.RELEASE)) {
             return refused("line.no-right");
         } else if (setup.itemsPerCase() < 1
                 || setup.itemsPerCase() > PackingStation.ITEMS_PER_CASE_MAX

@@ -63,7 +63,7 @@ class OpenShipmentFinder {
         OrganisationId brand = party.tenant();
         // the shipment can be final for its sender before the brand's read model has it
         projector.follow(brand);
-        long lastLeaf = unitOfWork.readDatabaseOf(brand, () -> itemEventRepository.lastLeaf());
+        long lastLeaf = unitOfWork.readDatabaseOf(brand, itemEventRepository::lastLeaf);
         Map<List<String>, List<Left>> byRoute =
                 unitOfWork.readDatabaseOf(brand, () -> onTheWay(party, lastLeaf)).stream()
                         .collect(Collectors.groupingBy(left ->

@@ -44,8 +44,7 @@ public class ExpiringLicenceFinder {
 
         for (OrganisationId operators : databases.readOnlyControl(customerDirectoryQueries::operators)) {
             databases
-                    .withoutCountingAsUse(
-                            () -> databases.readOnly(operators, () -> rightsQueries.lastLicenceEndByBrand()))
+                    .withoutCountingAsUse(() -> databases.readOnly(operators, rightsQueries::lastLicenceEndByBrand))
                     .forEach((party, end) -> endByParty.merge(party, end, Math::max));
         }
         return databases.readOnlyControl(customerDirectoryQueries::brands).stream()

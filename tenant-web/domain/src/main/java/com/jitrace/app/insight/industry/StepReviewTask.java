@@ -80,7 +80,7 @@ public class StepReviewTask implements ScheduledTask {
         boolean more = true;
         while (more && System.nanoTime() - begun < TURN_MAX.toNanos()) {
             more = databases
-                    .readOnly(brand, () -> packCursorRepository.position())
+                    .readOnly(brand, packCursorRepository::position)
                     .map(last -> reviewAfter(brand, last))
                     .orElse(false);
         }

@@ -59,7 +59,7 @@ public class SecurityLogService {
 
     public Check check() {
         OrganisationId own = user.required().organisation();
-        String head = databases.inTransaction(own, () -> securityEventRepository.head());
+        String head = databases.inTransaction(own, securityEventRepository::head);
         boolean reached = head.isEmpty();
         String previous = "";
         long entries = 0;

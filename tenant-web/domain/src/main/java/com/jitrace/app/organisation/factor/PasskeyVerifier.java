@@ -97,7 +97,7 @@ public class PasskeyVerifier {
     Optional<SecondFactor> use(String answer) {
         return checked(answer, () -> Library.CHECKS.parseAuthenticationResponseJSON(answer))
                 .flatMap(data -> Optional.ofNullable(data.getCredentialId())
-                        .map(bytes -> factorRepository.lock(id(bytes)).orElse(null))
+                        .flatMap(bytes -> factorRepository.lock(id(bytes)))
                         .filter(found -> found.kind() == SecondFactor.Kind.PASSKEY
                                 && checked(answer, () -> verify(data, found)).orElse(false)));
     }

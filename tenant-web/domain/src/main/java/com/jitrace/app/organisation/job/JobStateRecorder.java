@@ -84,7 +84,7 @@ public class JobStateRecorder {
         return databases.inTransaction(
                 organisation,
                 () -> jobRepository.waitingIds().stream()
-                        .map(id -> jobRepository.lock(id).orElse(null))
+                        .flatMap(id -> jobRepository.lock(id).stream())
                         .filter(job -> job.state() == Job.State.WAITING)
                         .map(job -> begun(organisation, job))
                         .findFirst());

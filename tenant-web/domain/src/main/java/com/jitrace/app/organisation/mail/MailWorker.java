@@ -129,7 +129,7 @@ public class MailWorker implements BackgroundWork {
 
     private void change(QueuedMail mail, Consumer<QueuedMail> change) {
         databases.inControlTransaction(() -> {
-            change.accept(queuedMailRepository.find(mail.id()).orElse(null));
+            change.accept(queuedMailRepository.find(mail.id()).orElseThrow());
             return true;
         });
     }

@@ -39,7 +39,7 @@ public class PassportPermitService {
     }
 
     public List<PassportPermit> all() {
-        return unitOfWork.inTransaction(() -> passportPermitRepository.all());
+        return unitOfWork.inTransaction(passportPermitRepository::all);
     }
 
     /** Replaces the partner's permit; one without fields ends it. Returns the faults. */

@@ -55,8 +55,7 @@ class SupplyStageRunner {
         List<OutboxMessage> awaited = unitOfWork.readDatabaseOf(
                 shipment.stage() == SupplyStage.ISSUING ? supplier.tenant() : supplier.organisation(),
                 () -> shipment.awaitedRows().stream()
-                        .flatMap(id ->
-                                Stream.ofNullable(outboxRepository.find(id).orElse(null)))
+                        .flatMap(id -> outboxRepository.find(id).stream())
                         .filter(row -> row.state() != OutboxMessage.State.FINAL)
                         .toList());
         if (awaited.stream().anyMatch(row -> row.state() != OutboxMessage.State.REFUSED)) {

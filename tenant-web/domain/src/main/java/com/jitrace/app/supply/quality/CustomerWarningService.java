@@ -38,7 +38,7 @@ public class CustomerWarningService {
 
     /** Whether any goods of the signed-in brand went to a manufacturer under their own codes. */
     public boolean hasCustomers() {
-        return !unitOfWork.inTransaction(() -> supplyLinkQueries.parties()).isEmpty();
+        return !unitOfWork.inTransaction(supplyLinkQueries::parties).isEmpty();
     }
 
     public NoticeHandlingService.Outcome warn(String id, String words) {

@@ -105,7 +105,7 @@ public class QualityClaimService {
     /** What each supplier did last, by the ids of the notices that were sent. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public Map<String, List<Standing>> standings() {
-        return unitOfWork.inTransaction(() -> qualityClaimRepository.standings()).stream()
+        return unitOfWork.inTransaction(qualityClaimRepository::standings).stream()
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }

@@ -105,6 +105,6 @@ public class QualityNoticeViewService {
 
     /** The number of those that this organisation can still handle. */
     public long readOpenCount() {
-        return databases.inTransaction(user.required().organisation(), () -> qualityNoticeRepository.countOpen());
+        return databases.inTransaction(user.required().organisation(), qualityNoticeRepository::countOpen);
     }
 }

@@ -53,7 +53,7 @@ class SupplyWarningFinder {
     /** Holds come last, with only the items that no other warning has. */
     List<SupplyWarning> all(OrganisationId brand) {
         List<SupplyWarning> all = new ArrayList<>();
-        for (QualityNotice notice : databases.inTransaction(brand, () -> qualityNoticeRepository.warningCustomers())) {
+        for (QualityNotice notice : databases.inTransaction(brand, qualityNoticeRepository::warningCustomers)) {
             String words =
                     notice.customerWords().isEmpty() ? StandardWords.CRITICAL_FAULT.stored() : notice.customerWords();
             all.add(new SupplyWarning(notice.id(), fault(words, notice.finding().severity()), ofNotice(brand, notice)));

@@ -84,7 +84,7 @@ class SupplyWarningListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        List<String> parties = unitOfWork.readDatabaseOf(brand, () -> supplyLinkQueries.parties());
+        List<String> parties = unitOfWork.readDatabaseOf(brand, supplyLinkQueries::parties);
         if (parties.isEmpty()) {
             return Result.DONE;
         }

@@ -43,7 +43,7 @@ public class WaitingScanService {
     }
 
     public long count() {
-        return unitOfWork.inTransaction(() -> waitingScanRepository.count());
+        return unitOfWork.inTransaction(waitingScanRepository::count);
     }
 
     /** For a part whose record will never come. Its decision stays. */

@@ -68,7 +68,7 @@ public class PartRecordDelivery implements PreSubmitDelivery {
 
     @Override
     public void deliver(OrganisationId from, OrganisationId tenant, List<Statement> statements) {
-        if (databases.readOnly(from, () -> partRepository.refsWithRecords()).isEmpty()) {
+        if (databases.readOnly(from, partRepository::refsWithRecords).isEmpty()) {
             return;
         }
         for (Statement statement : statements) {

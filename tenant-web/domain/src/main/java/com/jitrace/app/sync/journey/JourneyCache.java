@@ -79,7 +79,7 @@ public class JourneyCache {
     public ItemAtCursor of(OrganisationId brand, ItemName item, long dueHeight) {
         Position position = positions.get(brand, unknown -> new Position());
         PageKey key = new PageKey(position, item.batch(), item.index() / JourneyPage.ITEMS);
-        ReadModelCursor cursor = cache.get(CURSOR, List.of(dueHeight), () -> cursorRepository.find());
+        ReadModelCursor cursor = cache.get(CURSOR, List.of(dueHeight), cursorRepository::find);
         boolean current = cursor.height() >= dueHeight && cursor.height() == position.height;
         JourneyPage page = current ? pages.getIfPresent(key) : null;
         if (page == null) {

@@ -85,7 +85,7 @@ class ReadModelRebuildTask implements ScheduledTask {
             return;
         }
         try {
-            long version = databases.readOnly(organisation, () -> readModelRebuildRepository.requestedVersion());
+            long version = databases.readOnly(organisation, readModelRebuildRepository::requestedVersion);
             rebuild(organisation);
             databases.inTransaction(organisation, () -> {
                 readModelRebuildRepository.deleteUpTo(version);
@@ -99,7 +99,7 @@ class ReadModelRebuildTask implements ScheduledTask {
     /** Returns the digest of the new rows. */
     String rebuild(OrganisationId organisation) {
         spares.with(organisation, spare -> {
-            spare.inTransaction(() -> projectionRepository.insertCursor());
+            spare.inTransaction(projectionRepository::insertCursor);
             long height = catchUp(organisation, spare, 0);
             long end = System.nanoTime() + SWAPPED_WITHIN.toNanos();
             for (Swap swap = swap(organisation, spare, height);

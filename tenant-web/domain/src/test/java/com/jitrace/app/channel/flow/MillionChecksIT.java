@@ -132,13 +132,13 @@ class MillionChecksIT {
     @Test
     void alertsAreReadInTime() {
         measure("alerts of the overview", 0.3, () -> {
-            assertThat(alertQueries.countOpen().all()).isEqualTo(YearOfChecks.ALERTS);
+            assertThat(alertQueries.readOpenCount().all()).isEqualTo(YearOfChecks.ALERTS);
             assertThat(alertQueries.list(AlertFilter.OPEN, 0, 5)).hasSize(5);
         });
         AlertFilter searched = new AlertFilter(
                 true, Optional.empty(), "", AlertFilter.Assignee.ANYONE, "Partner", AlertFilter.Order.STRONGEST);
         measure("page 90 of a search in the alerts", 0.5, () -> {
-            assertThat(alertQueries.countOpen().all()).isEqualTo(YearOfChecks.ALERTS);
+            assertThat(alertQueries.readOpenCount().all()).isEqualTo(YearOfChecks.ALERTS);
             assertThat(alertQueries.partners()).hasSize(YearOfChecks.PARTNERS);
             assertThat(alertQueries.page(searched, ListQuery.page(90)).rows()).isNotEmpty();
         });

@@ -90,7 +90,7 @@ class SimulatedCityQuarterIT {
                 honest,
                 causelessByMonth,
                 20 - missed.size(),
-                brand.as(Role.BRAND_ADMIN, alertQueries::countOpen),
+                brand.as(Role.BRAND_ADMIN, alertQueries::readOpenCount),
                 missed);
 
         assertThat(honestWarnings * 1_000L).isLessThanOrEqualTo(honest);

@@ -34,9 +34,9 @@ class CodeAccessTest {
     @Test
     void noOtherClassCanTurnANumberIntoACode() {
         assertThat(Modifier.isPublic(BatchCodes.class.getModifiers())).isFalse();
-        assertThat(naming("new BatchCodes(")).containsExactly("CodeIssueJob", "BatchCache");
-        assertThat(naming(".unwrapBatchKey(")).containsExactly("CodeIssueJob", "BatchCache");
-        assertThat(naming("BatchCache")).containsExactly("CodeLookup", "BatchCache", "CodeRevealService");
+        assertThat(naming("new BatchCodes(")).containsExactlyInAnyOrder("CodeIssueJob", "BatchCache");
+        assertThat(naming(".unwrapBatchKey(")).containsExactlyInAnyOrder("CodeIssueJob", "BatchCache");
+        assertThat(naming("BatchCache")).containsExactlyInAnyOrder("CodeLookup", "BatchCache", "CodeRevealService");
         assertThat(SOURCES.get("CodeLookup")).doesNotContainPattern("\\.code\\(\\w|newCodes");
     }
 
@@ -48,7 +48,7 @@ class CodeAccessTest {
         "CodePurpose.GATE_SNAPSHOT, GateSnapshotCollector",
         ".openForCustomer(, SuppliedOriginalReader",
         "CodePurpose.RECALL_FILTER, RecalledCodeFinder",
-        "CodePurpose.SINGLE_ITEM, ListingWaitingParts PartSourceReader",
+        "CodePurpose.SINGLE_ITEM, PartSourceReader WaitingPartQueries",
         "CodePurpose.HIDDEN_CODE_SEARCH, HiddenCodeSearchJob",
         "CodePurpose.EVENTS, RecordEventTask",
         "CodePurpose.DRAWN_LIST, CodeListWriter PartLabelPrinter",
@@ -57,7 +57,7 @@ class CodeAccessTest {
     void eachPurposeHasItsCallers(String purpose, String callers) {
         assertThat(naming(purpose))
                 .filteredOn(name -> !name.equals("CodeRevealService"))
-                .containsExactly(callers.split(" "));
+                .containsExactlyInAnyOrder(callers.split(" "));
     }
 
     @Test
@@ -65,22 +65,23 @@ class CodeAccessTest {
         assertThat(naming("CodeRevealService "))
                 .filteredOn(name -> !naming("CodePurpose.").contains(name)
                         && !naming(".openForCustomer(").contains(name))
-                .containsExactly(
+                .containsExactlyInAnyOrder(
                         "ItemProofFileWriter",
                         "OwnableItemFinder",
                         "PartPassportFinder",
                         "PassportSubjectFinder",
                         "ReplacementService",
                         "FirstLabelPreviewService");
-        assertThat(naming("SUPPLIED_ITEMS")).containsExactly("CodeRevealService");
+        assertThat(naming("SUPPLIED_ITEMS")).containsExactlyInAnyOrder("CodeRevealService");
         assertThat(naming(".findStored("))
-                .containsExactly("OwnerCertificateService", "DisputeDecisionService", "OwnershipProofService");
+                .containsExactlyInAnyOrder(
+                        "OwnerCertificateService", "DisputeDecisionService", "OwnershipProofService");
     }
 
     @Test
     void onlyTheIndexOfSerialsNamesTheItemOfAShownSerial() {
-        assertThat(naming(".ofShownSerial(")).containsExactly("CodeLookup");
-        assertThat(naming("AdoptedItem(")).containsExactly("SerialIndex");
+        assertThat(naming(".ofShownSerial(")).containsExactlyInAnyOrder("CodeLookup");
+        assertThat(naming("AdoptedItem(")).containsExactlyInAnyOrder("SerialIndex");
     }
 
     private static List<String> naming(String text) {

@@ -139,7 +139,7 @@ public class OpenEventService {
     }
 
     public List<String> outsideCustomers() {
-        return unitOfWork.inTransaction(() -> outsideCustomerRepository.all());
+        return unitOfWork.inTransaction(outsideCustomerRepository::all);
     }
 
     /** Later shipments to this GLN wait again. */

@@ -46,7 +46,7 @@ class PartnerStorageQuota {
     /** Copies the organisation's total, so the next capture makes up for a call that a crash prevented. */
     void update(OrganisationId organisation) {
         brandOf(organisation).ifPresent(brand -> {
-            long characters = databases.readOnly(organisation, () -> epcisEventRepository.capturedCharacters());
+            long characters = databases.readOnly(organisation, epcisEventRepository::capturedCharacters);
             databases.inControlTransaction(() -> {
                 epcisStorageRepository.store(organisation, brand, characters);
                 return true;

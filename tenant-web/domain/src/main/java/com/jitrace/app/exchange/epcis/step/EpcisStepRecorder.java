@@ -96,7 +96,7 @@ public class EpcisStepRecorder {
     }
 
     private boolean isAllowed(EventStep step) {
-        return movementRoles.allow(unitOfWork, step.kind());
+        return movementRoles.allow(step.kind());
     }
 
     private static EventHold notAllowed(EventStep step) {

@@ -82,7 +82,7 @@ class EventSerialAdopter {
                     "epcis.code-not-issued",
                     epcs.getFirst()
                             + " is not adopted. Adopt it first, or permit serials by EPCIS under Codes, Own serials."));
-        } else if (!movementRoles.allow(unitOfWork, Act.RELEASE)) {
+        } else if (!movementRoles.allow(Act.RELEASE)) {
             return Optional.of(
                     new EventFault(0, "epcis.not-allowed", "Your account may not record the step 'release'."));
         }

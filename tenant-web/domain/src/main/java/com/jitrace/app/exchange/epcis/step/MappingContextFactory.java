@@ -79,7 +79,7 @@ class MappingContextFactory {
                 eventGoodsFinder.of(self, outline, serials, plan),
                 item -> databases.readOnly(item.brand(), () -> readModelQueries.state(item.ref(), item.index())),
                 new AuthorisedMakers(databases.readOnly(self, readModelQueries::authorisations), now),
-                Set.copyOf(databases.readOnly(self, () -> outsideCustomerRepository.all())),
+                Set.copyOf(databases.readOnly(self, outsideCustomerRepository::all)),
                 (brand, to) -> routes.computeIfAbsent(
                         brand.value() + to,
                         route -> partnerLookup.mayShip(

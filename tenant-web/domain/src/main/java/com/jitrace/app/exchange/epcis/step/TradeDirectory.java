@@ -58,7 +58,7 @@ final class TradeDirectory {
                         .readOnly(brand, () -> siteRepository.openWithGlnForAnyBrand(party.id()))
                         .forEach(site -> sitesForAnyBrand.put(site.gln(), site));
             }
-            gtins.addAll(databases.readOnly(brand, () -> productRepository.gtins()));
+            gtins.addAll(databases.readOnly(brand, productRepository::gtins));
             brands.put(
                     brand,
                     new BrandSites(

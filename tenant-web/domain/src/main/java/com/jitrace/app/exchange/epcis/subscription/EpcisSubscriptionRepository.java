@@ -72,4 +72,28 @@ class EpcisSubscriptionRepository implements EpcisDueQueries {
     void delete(String id) {
         Sql.of("DELETE FROM epcis_subscription WHERE id = ?", id).execute(session);
     }
+
+    long count() {
+        return Sql.of("SELECT COUNT(*) FROM epcis_subscription").number(session);
+    }
+
+    List<JsonObject> definitionsOf(String query) {
+        return Sql.of("SELECT definition FROM epcis_subscription WHERE query_name = ? ORDER BY id", query)
+                .list(session, row -> JsonFactory.read(row.getString("definition")));
+    }
+
+    void insert(
+            SubscriptionEndpoints.Endpoint endpoint, String query, JsonObject definition, long lastEvent, long dueAt) {
+        Sql.of(
+                        "INSERT INTO epcis_subscription (id, query_name, definition, wrapped_key, streams, last_event, due_at) VALUES (?)",
+                        List.of(
+                                endpoint.id(),
+                                query,
+                                definition.toString(),
+                                endpoint.wrappedToken(),
+                                definition.getBoolean("stream", false),
+                                lastEvent,
+                                dueAt))
+                .execute(session);
+    }
 }

@@ -3,6 +3,7 @@ package com.jitrace.app.exchange.epcis.subscription;
 import com.jitrace.app.exchange.epcis.format.EpcisException;
 import com.jitrace.app.exchange.epcis.query.EpcisQueryService;
 import com.jitrace.app.exchange.epcis.query.EventQuery;
+import com.jitrace.app.exchange.epcis.query.NamedQueryRepository;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Allowed;
@@ -12,7 +13,6 @@ import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.grantor.Grantor;
 import com.jitrace.app.organisation.grantor.GrantorQueries;
 import com.jitrace.app.organisation.session.RequestOrigin;
-import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,7 +21,6 @@ import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.hibernate.Session;
 
 /** Lets an organisation's administrators subscribe to its named queries, in the JSON form of EPCIS. Its methods throw {@link EpcisException}. */
 @ApplicationScoped
@@ -35,8 +34,9 @@ public class EpcisSubscriptionService {
     private final EpcisQueryService epcisQueryService;
     private final SubscriptionEndpoints endpoints;
     private final GrantorQueries grantorQueries;
-    private final Session session;
     private final EpcisEventRepository epcisEventRepository;
+    private final NamedQueryRepository namedQueryRepository;
+    private final EpcisSubscriptionRepository epcisSubscriptionRepository;
 
     @Inject
     EpcisSubscriptionService(
@@ -45,14 +45,16 @@ public class EpcisSubscriptionService {
             EpcisQueryService epcisQueryService,
             SubscriptionEndpoints endpoints,
             GrantorQueries grantorQueries,
-            Session session,
-            EpcisEventRepository epcisEventRepository) {
+            EpcisEventRepository epcisEventRepository,
+            NamedQueryRepository namedQueryRepository,
+            EpcisSubscriptionRepository epcisSubscriptionRepository) {
+        this.epcisSubscriptionRepository = epcisSubscriptionRepository;
+        this.namedQueryRepository = namedQueryRepository;
         this.unitOfWork = unitOfWork;
         this.teamService = teamService;
         this.epcisQueryService = epcisQueryService;
         this.endpoints = endpoints;
         this.grantorQueries = grantorQueries;
-        this.session = session;
         this.epcisEventRepository = epcisEventRepository;
     }
 
@@ -78,7 +80,7 @@ public class EpcisSubscriptionService {
         Grantor grantor = grantorQueries.required(who);
         return unitOfWork.inTransaction(() -> {
             requireQuery(query);
-            if (Sql.of("SELECT COUNT(*) FROM epcis_subscription").number(session) >= SUBSCRIPTIONS_MAX) {
+            if (epcisSubscriptionRepository.count() >= SUBSCRIPTIONS_MAX) {
                 throw QuerySchedule.wrong("You have " + SUBSCRIPTIONS_MAX + " subscriptions. Delete one first.");
             }
             SubscriptionEndpoints.Endpoint endpoint = endpoints.open(who.organisation(), grantor, query, url, token);
@@ -92,17 +94,7 @@ public class EpcisSubscriptionService {
                     .add("reportIfEmpty", !streams && request.getBoolean("reportIfEmpty", false));
             schedule.ifPresentOrElse(times -> described.add("schedule", times), () -> described.add("stream", true));
             JsonObject definition = described.build();
-            Sql.of(
-                            "INSERT INTO epcis_subscription (id, query_name, definition, wrapped_key, streams, last_event, due_at) VALUES (?)",
-                            List.of(
-                                    endpoint.id(),
-                                    query,
-                                    definition.toString(),
-                                    endpoint.wrappedToken(),
-                                    streams,
-                                    epcisEventRepository.lastBefore(from),
-                                    due))
-                    .execute(session);
+            epcisSubscriptionRepository.insert(endpoint, query, definition, epcisEventRepository.lastBefore(from), due);
             JsonObjectBuilder answer = JsonFactory.object();
             definition.forEach(answer::add);
             return answer.add("secret", endpoint.secret()).build();
@@ -111,9 +103,7 @@ public class EpcisSubscriptionService {
 
     /** The lock keeps the query from being deleted meanwhile. */
     private void requireQuery(String query) {
-        if (Sql.of("SELECT name FROM epcis_query WHERE name = ? FOR UPDATE", Sql.ascii(query))
-                .texts(session)
-                .isEmpty()) {
+        if (!namedQueryRepository.lock(query)) {
             throw EpcisException.notFound("query");
         }
     }
@@ -121,8 +111,7 @@ public class EpcisSubscriptionService {
     public List<JsonObject> all(String query) {
         return unitOfWork.inDatabaseOf(teamService.leader().organisation(), () -> {
             requireQuery(query);
-            return Sql.of("SELECT definition FROM epcis_subscription WHERE query_name = ? ORDER BY id", query)
-                    .list(session, row -> JsonFactory.read(row.getString("definition")));
+            return epcisSubscriptionRepository.definitionsOf(query);
         });
     }
 

@@ -74,7 +74,7 @@ public class OrderPackingService {
     }
 
     public long countOpen() {
-        return unitOfWork.inTransaction(() -> shopOrderRepository.countOpen());
+        return unitOfWork.inTransaction(shopOrderRepository::countOpen);
     }
 
     public Optional<ShopOrder> find(String id) {

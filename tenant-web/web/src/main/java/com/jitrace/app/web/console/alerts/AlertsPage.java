@@ -121,7 +121,7 @@ public class AlertsPage {
 
     public AlertQueries.OpenAlerts open() {
         if (open == null) {
-            open = alertQueries.countOpen();
+            open = alertQueries.readOpenCount();
         }
         return open;
     }

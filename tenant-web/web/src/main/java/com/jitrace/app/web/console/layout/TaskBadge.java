@@ -38,7 +38,7 @@ public class TaskBadge {
 
     public long count() {
         if (count < 0) {
-            count = alertQueries.countOpen().pressing()
+            count = alertQueries.readOpenCount().pressing()
                     + approvalService.waitingFor(user.required()).size()
                     + qualityNoticeViewService.readOpenCount()
                     + reportHandlingService.waiting();

@@ -71,7 +71,7 @@ public class CapturesPage {
     }
 
     public boolean offersSales(OpenEventService.OpenDocument document) {
-        return !document.customers().isEmpty() && movementRoles.allow(unitOfWork, Act.SELL);
+        return !document.customers().isEmpty() && movementRoles.allow(Act.SELL);
     }
 
     /** What it means to record the shipments of the document in the address as sales. */
