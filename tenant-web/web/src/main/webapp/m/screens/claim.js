@@ -1,4 +1,5 @@
 /* "I bought this": the hidden code or the receipt, the place if no shop recorded the sale, the key. */
+import { moment } from '../keys.js';
 import { amend, confirmed, isMine, kept, list, look, product, warnings } from '../owned.js';
 import { placeForm } from '../place.js';
 import { scanner } from '../scanner.js';
