@@ -91,26 +91,26 @@ public final class WebBeans implements Extension {
             Templates.class);
 
     private static final List<String> PACKAGE_PRIVATE = List.of(
-            "publicpage.GuessDesk",
+            "publicpage.ProofOfWorkGuard",
             "publicpage.HiddenCodeCookies",
             "publicpage.HiddenCodeForm",
-            "publicpage.PageMaker",
+            "publicpage.ItemPageBuilder",
             "security.SecurityFilter$Settled",
             "security.signin.SignInDelay");
 
     /** The beans of the console's lists whose exports are imported again. An export needs no Faces. */
     private static final List<String> OF_LISTS = List.of(
-            "console.catalogue.PhrasesForm",
+            "console.catalogue.PhrasesBean",
             "console.form.ListMessages",
             "console.goods.LotsPage",
-            "console.insight.Phrases",
+            "console.insight.DisplayTexts",
             "console.insight.ProductList",
-            "console.layout.Here",
+            "console.layout.PageAddress",
             "console.layout.Shell",
             "console.partner.TiersPage",
             "console.site.SiteList",
             "security.signin.PasskeySignIn",
-            "security.signin.SigningIn",
+            "security.signin.SignInFlow",
             "template.LanguageList");
 
     void add(@Observes BeforeBeanDiscovery discovery) {
