@@ -136,7 +136,7 @@ class SaleBatcherTest {
 
         // a second commit of the group would fail
         List<RecordingResult> results =
-                new Crash(2, Set.of("SimultaneousSales.together", "KeyedAttempt.finish")).during(() -> sell(all));
+                new Crash(2, Set.of("SaleBatcher.together", "KeyedAttempt.finish")).during(() -> sell(all));
 
         assertThat(soldAlone).isEmpty();
         assertThat(results.stream()
@@ -151,7 +151,7 @@ class SaleBatcherTest {
     void aKillLeavesEachSaleWithItsAnswerOrNeitherAndARepeatSellsItOnce(int commits) throws Exception {
         Sale[] all = {sale(22).withKey(key()), sale(24).numbered().withKey(key())};
 
-        new Crash(commits, Set.of("SimultaneousSales.together")).during(() -> start(UnaryOperator.identity(), all));
+        new Crash(commits, Set.of("SaleBatcher.together")).during(() -> start(UnaryOperator.identity(), all));
 
         for (Sale sale : all) {
             assertThat(storedAnswer(sale)).isEqualTo(decisions(sale));
@@ -228,7 +228,7 @@ class SaleBatcherTest {
 
     @Test
     void aCommitWithAnUnknownOutcomeFailsAllAndRefusesNone() throws Exception {
-        List<CompletableFuture<RecordingResult>> results = new Crash(1, Set.of("SimultaneousSales.together"))
+        List<CompletableFuture<RecordingResult>> results = new Crash(1, Set.of("SaleBatcher.together"))
                 .during(() -> start(UnaryOperator.identity(), sale(10), sale(11)));
 
         assertThat(results).allMatch(CompletableFuture::isCompletedExceptionally);

@@ -26,6 +26,6 @@ class PartyScopeTest {
         }
 
         assertThat(callers)
-                .containsExactlyInAnyOrder("Admission", "PartnerRequests", "RegisteringPartners", "WorkingForBrands");
+                .containsExactlyInAnyOrder("AdmissionService", "PartnerRequestCreator", "PartnerRegistrationDelivery", "PartnershipOfferService");
     }
 }

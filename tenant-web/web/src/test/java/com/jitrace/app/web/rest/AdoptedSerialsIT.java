@@ -329,7 +329,7 @@ class AdoptedSerialsIT {
                 .expect(202)
                 .object()
                 .getString("job");
-        Crash crash = new Crash(place, Set.of("IndexingSerials.indexPart", "IndexingSerials.send"));
+        Crash crash = new Crash(place, Set.of("SerialIndexJob.indexPart", "SerialIndexJob.send"));
         crash.during(() -> APPLICATION.takeTurn(WorkKind.JOBS));
         assertThat(crash.hasHappened()).isTrue();
         assertThat(BRAND.admin.post("releases", Body.codes(scan("K1"))).faults())

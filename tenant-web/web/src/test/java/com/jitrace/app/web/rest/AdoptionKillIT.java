@@ -53,7 +53,7 @@ class AdoptionKillIT {
 
     /** The clock runs meanwhile, because progress is stored once a second. */
     private static void killHalfway() throws Exception {
-        Crash crash = new Crash(SERIALS / 50_000, Set.of("IndexingSerials.indexPart"));
+        Crash crash = new Crash(SERIALS / 50_000, Set.of("SerialIndexJob.indexPart"));
         try (ScheduledExecutorService ticks = Executors.newSingleThreadScheduledExecutor()) {
             Future<?> ticking = ticks.scheduleAtFixedRate(
                     () -> APPLICATION.clock().move(Duration.ofSeconds(1)), 0, SERIALS / 10_000, TimeUnit.MILLISECONDS);

@@ -38,7 +38,7 @@ class TierLivesIT {
     private static final int STEPS = 30;
     private static final int ITEMS = 3;
     private static final Set<String> CRASHING = Set.of(
-            "SupplyWork.takeTurn", "PassingWarnings.handle", "ReturnedSupplies.handle", "SupplierSheetListener.handle");
+            "SupplyWorker.takeTurn", "SupplyWarningListener.handle", "SupplyReturnListener.handle", "SupplierSheetListener.handle");
 
     private final List<TestBrand> brands =
             Stream.of("North", "East", "South", "West").map(TestBrand::fresh).toList();
