@@ -13,7 +13,7 @@ import java.util.function.IntFunction;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/** The parameters of a list that can be longer than one answer. A full answer has a {@code BrandLink} to the next rows (RFC 8288), with the same filters. */
+/** The parameters of a list that can be longer than one answer. A full answer has a {@code Link} to the next rows (RFC 8288), with the same filters. */
 public class PageParameters {
     @QueryParam("offset")
     @Parameter(description = "How many rows to skip; the header Link of a full answer has the next value")
@@ -40,7 +40,7 @@ public class PageParameters {
         return Integer.parseInt(digits);
     }
 
-    /** The header {@code BrandLink} to the same list, with one parameter replaced. */
+    /** The header {@code Link} to the same list, with one parameter replaced. */
     public static String linkToNext(UriInfo address, String parameter, Object value) {
         StringBuilder next = new StringBuilder(address.getRequestUri().getRawPath() + "?" + parameter + "=" + value);
         new TreeMap<>(address.getQueryParameters())

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Answers a repeated POST with the same {@code IdempotencyFilter-Key} with the first answer, without doing the work again. */
+/** Answers a repeated POST with the same {@code Idempotency-Key} with the first answer, without doing the work again. */
 public class IdempotencyFilter implements Filter {
     /** Paths whose answers are never repeated, whether or not they have a {@code SecretText}. */
     private static final Pattern SECRET_PATHS =

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Commits the work of a request with an {@code IdempotencyFilter-Key} together with its answer, as soon as the resource has returned. The servlet filter
+ * Commits the work of a request with an {@code Idempotency-Key} together with its answer, as soon as the resource has returned. The servlet filter
  * cannot do that, because a server may end the transactions that a servlet leaves open.
  */
 @Provider

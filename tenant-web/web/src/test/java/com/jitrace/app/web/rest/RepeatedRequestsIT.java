@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Programs repeat requests with their {@code IdempotencyFilter-Key}. */
+/** Programs repeat requests with their {@code Idempotency-Key}. */
 class RepeatedRequestsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand BRAND = TestBrand.shared();

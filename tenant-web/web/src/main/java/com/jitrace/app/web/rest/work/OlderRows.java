@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Lists that begin with the newest row: a full answer has a {@code BrandLink} whose {@code ?before=} gives the older rows (RFC 8288). */
+/** Lists that begin with the newest row: a full answer has a {@code Link} whose {@code ?before=} gives the older rows (RFC 8288). */
 final class OlderRows {
     static final String LINK = "In a full answer: the address of the older rows, with rel=\"next\"";
     static final String BEFORE = "Only rows that are older than the one with this id";
